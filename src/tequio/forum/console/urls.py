@@ -12,6 +12,7 @@ _SESSION = rf"^(?P<jurisdiction>[-\w]+)/sesiones/(?P<public_id>{PUBLIC_ID})"
 urlpatterns: list[URLPattern] = [
     re_path(rf"{_SESSION}/conducir/$", views.run_session, name="console"),
     re_path(rf"{_SESSION}/conducir/acuerdos/(?P<agreement>{PUBLIC_ID})/$", views.reword_agreement, name="reword"),
+    re_path(rf"{_SESSION}/conducir/pase-de-lista/$", views.correct_roll, name="roll"),
     re_path(rf"{_SESSION}/en-vivo/$", views.follow_session, name="live"),
     re_path(rf"{_SESSION}/en-vivo\.json$", views.tell_followers, name="pulse"),
 ]

@@ -15,9 +15,10 @@ from django.views.decorators.http import require_safe
 
 from tequio.forum.console import forms, queries
 from tequio.forum.console.answering import noting, pulse, showing
+from tequio.forum.console.forms.roll import RollForm
 from tequio.forum.console.queries import offering
 from tequio.forum.floor import actions
-from tequio.forum.floor.policies import can_run_session
+from tequio.forum.floor.policies import can_correct_roll, can_run_session
 from tequio.forum.floor.queries import standing_agreements
 from tequio.forum.sessions.queries import find_session
 from tequio.kit.clock import now
@@ -84,6 +85,24 @@ def reword_agreement(request: Any, public_id: str, agreement: str) -> HttpRespon
         lede=_("Its number and its vote stay. That it was corrected is public."),
         back=Link(_("Run the session"), session.address("console")),
         done=_("It is noted."),
+    )
+
+
+@login_required
+def correct_roll(request: Any, public_id: str) -> HttpResponse:
+    """Ask who was really there, say what that changes, and correct it once that is confirmed."""
+    session = find_session(request, public_id)
+    require(can_correct_roll(request.actor, session))
+    form = RollForm(queries.read_board(session), posted(request))
+    return answer_form(
+        request,
+        form,
+        partial(actions.correct_roll, session=session),
+        title=_("Correct the roll call"),
+        lede=_("Say who was really there. Before anything is saved, you see which quorum and which votes it changes."),
+        template="forum/console/recount.html",
+        back=Link(_("Run the session"), session.address("console")),
+        done=_("The roll call is corrected. What changed stands below, among the notes."),
     )
 
 

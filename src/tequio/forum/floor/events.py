@@ -121,6 +121,48 @@ class VoteClosed(Fact):
     needed: int
 
 
+class RollCorrected(Fact):
+    """Others were there than had been noted. The counts are those of the opening; a fact follows for each vote."""
+
+    name = "forum.roll-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _(
+        "%(actor)s corrected the roll call of a session. Votes counted again: %(recounted)s; annulled: %(annulled)s."
+    )
+    shown = ()
+
+    present: int
+    seats: int
+    needed: int
+    recounted: int
+    annulled: int
+    why: str
+
+
+class VoteRecounted(Fact):
+    """A vote has other figures after a correction of the roll, and the same result."""
+
+    name = "forum.vote-recounted"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s counted a vote again, and its result stands: %(yes)s in favour, %(no)s against.")
+    shown = (
+        Shown(
+            "votes",
+            key={"urn": "vote"},
+            says={name: name for name in ("yes", "no", "abstain", "casting", "present")},
+            cites={"ballots": "ballots"},
+        ),
+    )
+
+    vote: str
+    ballots: str
+    yes: int
+    no: int
+    abstain: int
+    casting: str
+    present: int
+
+
 class AgreementTaken(Fact):
     """A body decided something, or took note of it."""
 

@@ -86,7 +86,7 @@ class Vote(models.Model):
 
     @property
     def is_unanimous(self) -> bool:
-        return self.is_approved and not (self.no or self.abstain)
+        return self.is_approved and not (self.no or self.abstain) and self.yes >= len(self.frozen.get("voters", ()))
 
 
 class AgreementQuerySet(models.QuerySet["Agreement"]):
@@ -197,6 +197,10 @@ class Step(models.Model):
     resumes_at = models.DateTimeField(null=True, blank=True)
     frozen = models.JSONField(default=dict, blank=True)
     is_struck = models.BooleanField(default=False)
+    # Of an arrival or a departure that a correction of the roll added: the number of the step before which it counts.
+    before = models.PositiveIntegerField(null=True, blank=True)
+    # Of that correction: the `fate` of each `step` that it changed, and of a count its figures `before` and `after`.
+    changes = models.JSONField(default=list, blank=True)
 
     class Meta:
         ordering = ["number"]
@@ -207,3 +211,8 @@ class Step(models.Model):
 
     def __str__(self) -> str:
         return f"{self.number}: {self.kind}"
+
+    @property
+    def place(self) -> float:
+        """Where it counts among the others."""
+        return self.before - 0.5 if self.before else self.number

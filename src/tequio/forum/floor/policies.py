@@ -15,3 +15,12 @@ def can_run_session(actor: Actor, session: Session) -> Decision:
     if not session.is_public:
         return no(_("This session has not been called yet."))
     return can_keep_body(actor, session.body)
+
+
+def can_correct_roll(actor: Actor, session: Session) -> Decision:
+    """The same, once seats were counted and until the act is frozen."""
+    if session.sealed_at:
+        return no(_("Its minutes are final: this session can only be corrected with an addendum."))
+    if not session.procedure:
+        return no(_("Nothing was counted yet: undo the note that is wrong."))
+    return can_run_session(actor, session)

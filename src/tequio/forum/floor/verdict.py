@@ -153,3 +153,10 @@ def needs_casting(rules: Rules, quorum: Quorum, yes: int, no: int) -> bool:
     may_cast = rules.tie == Tie.CASTING and any(one.presides and one.id in quorum.voters for one in rules.seats)
     is_tied = yes == no > 0 and rules.majority in _BREAKABLE
     return may_cast and is_tied and approves(rules, len(quorum.voters), yes + 1, no)
+
+
+def bound_tally(voters: int, yes: int, no: int, abstain: int) -> list[tuple[int, int]]:
+    """Return the votes in favour and against at worst and at best, where more or fewer were noted than could vote."""
+    if (lacking := voters - yes - no - abstain) >= 0:
+        return [(yes, no + lacking), (yes + lacking, no)]
+    return [(max(yes + lacking, 0), min(no, voters)), (min(yes, voters), max(no + lacking, 0))]

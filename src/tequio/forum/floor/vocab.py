@@ -25,6 +25,7 @@ class StepKind(models.TextChoices):
     ACCREDITATION = "accreditation", _("Accreditation of a substitute")
     SUCCESSION = "succession", _("A seat passes to a successor")
     CORRECTION = "correction", _("An agreement is corrected")
+    RECOUNT = "recount", _("The roll call is corrected")
     STRIKE = "strike", _("A note is struck out")
     CLOSING = "closing", _("The session is closed")
 
@@ -62,6 +63,18 @@ class VoteResult(models.TextChoices):
     REJECTED = "rejected", pgettext_lazy("vote", "Not approved")
 
 
+class Fate(models.TextChoices):
+    """What a correction of the roll does to a step. Only those of a vote are said in words."""
+
+    STRUCK = "struck"
+    ADDED = "added"
+    BASELESS = "baseless"
+    RECOUNTED = "recounted", _("Its result stands.")
+    NO_QUORUM = "no-quorum", _("There was no quorum: the vote is annulled, and must be taken again.")
+    OVERTURNED = "overturned", _("The result would be another: the vote is annulled, and must be taken again.")
+    UNSURE = "unsure", _("The result could be another: the vote is annulled, and must be taken again.")
+
+
 class AgreementKind(models.TextChoices):
     """R074: an informative one has no vote."""
 
@@ -70,6 +83,6 @@ class AgreementKind(models.TextChoices):
 
 
 # The steps that nobody did in the room: none is struck out, and a session may have ended before them.
-FIRM = (StepKind.STRIKE, StepKind.CORRECTION, StepKind.SUCCESSION)
+FIRM = (StepKind.STRIKE, StepKind.CORRECTION, StepKind.SUCCESSION, StepKind.RECOUNT)
 LONGEST_KEY = 64
 MOST_STEPS = 5000

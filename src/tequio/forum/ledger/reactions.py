@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from tequio.forum.floor.events import SessionClosed, SessionNotHeld
+from tequio.forum.floor.events import RollCorrected, SessionClosed, SessionNotHeld
 from tequio.forum.ledger import actions, queries
 from tequio.forum.models import Body
 from tequio.kit.actor import SYSTEM
@@ -18,4 +18,4 @@ def notice_absent_seats(heard: Heard) -> None:
             actions.notice_absences(seat=roll.seat, actor=SYSTEM, at=heard.at)
 
 
-REACTIONS: Reactions = {SessionClosed: [notice_absent_seats], SessionNotHeld: [notice_absent_seats]}
+REACTIONS: Reactions = {fact: [notice_absent_seats] for fact in (SessionClosed, SessionNotHeld, RollCorrected)}

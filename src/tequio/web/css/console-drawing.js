@@ -223,7 +223,8 @@ function drawStanding(page, board) {
   write("#last", last && cut(board.words[last.key], 70));
   const pause = board.log.findLast((one) => one.kind === "suspension");
   if (pause?.isNew) write("[data-pause-words]", pause.text);
-  fill("[name=on]", item?.id);
+  for (const one of page.querySelectorAll("[data-again]")) one.hidden = board.log.some(({ isNew, question }) => isNew && question === one.dataset.again);
+  fill("[name=on]:not([data-kept])", item?.id);
   fill("[name=seen]", room.voters.join(" "));
   fill("#form-now [name=item]", coming?.id);
   fill("#ballot [name=vote]", vote?.vote);
@@ -252,8 +253,8 @@ function drawLine(page, steps, line) {
     textContent: words.map((one) => say(page, one).replace("{n}", count)).join(" "),
   });
   page.querySelector("#signed-out").hidden = line !== "out";
-  // The act is made of what the site has.
-  if (count) for (const link of page.querySelectorAll("#now a")) link.hidden = true;
+  // The act, and a correction of the roll, are made of what the site has.
+  if (count) for (const link of page.querySelectorAll("#now a, #recount a")) link.hidden = true;
 }
 
 export function draw(page, steps, line, now) {

@@ -62,6 +62,7 @@ def assemble_act(act: Act, *, legal_basis: str = "") -> Draft:
         annexed = list(course.annexes.found.values())
         said = [*opening.tell_session(session, declared), *opening.tell_agenda(items)]
         said += opening.tell_quorum(session, steps, declared) if declared else []
+        said += opening.tell_recounts(floor)
         if session.state != SessionState.NOT_HELD:
             said += [blocks.make_heading(_("Course of the session"), "desarrollo")]
             said += [*blocks.split_paragraphs(words.get(OPENING, "")), *told, *_tell_agreements(course)]

@@ -87,7 +87,8 @@ class Course:
         if step.kind == StepKind.ACCREDITATION:
             return self._tell_accreditation(step)
         # Of a session that was written down afterwards, only the first and the last hour are known.
-        hour = pgettext("act", "during the session") if self.session.is_retold else say_hour(self.session, step.when)
+        is_untimed = self.session.is_retold or step.before
+        hour = pgettext("act", "during the session") if is_untimed else say_hour(self.session, step.when)
         said = {"hour": hour, "cite": step.item.cite if step.item else ""}
         if step.attendee:
             said |= {"who": name_attendee(step.attendee), "capacity": step.attendee.get_capacity_display().lower()}

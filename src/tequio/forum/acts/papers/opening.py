@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterator, Sequence
 
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -12,6 +12,8 @@ from tequio.forum.acts.papers.blocks import Block
 from tequio.forum.acts.papers.counting import label_seats, name_seats, read_figures
 from tequio.forum.acts.papers.phrases import begin_sentence, find_day, say_hour
 from tequio.forum.floor.models import Attendee, Step
+from tequio.forum.floor.queries import Floor
+from tequio.forum.floor.queries.recount import tell_changes
 from tequio.forum.floor.vocab import StepKind
 from tequio.forum.sessions.models import Item, Session
 from tequio.kit.days import spell_day
@@ -55,7 +57,7 @@ def _find_present(steps: Sequence[Step], declared: Step) -> dict[Attendee, Step]
     """Return who was there at a step, each with the step of their arrival."""
     present: dict[Attendee, Step] = {}
     for step in steps:
-        if step.number < declared.number and step.attendee:
+        if step.place < declared.place and step.attendee:
             if step.kind == StepKind.ARRIVAL:
                 present[step.attendee] = step
             elif step.kind == StepKind.DEPARTURE:
@@ -72,6 +74,10 @@ def tell_quorum(session: Session, steps: Sequence[Step], declared: Step) -> list
         verdict = _("Therefore a legal quorum was declared, and the session was opened %(hour)s.")
     else:
         verdict = _("For lack of quorum, it was declared %(hour)s that the session is not held. Nothing was agreed.")
+    if (frozen["present"] >= frozen["needed"]) != (declared.kind == StepKind.OPENING):
+        verdict = _("The session was opened %(hour)s with a wrong count: there was no quorum at that moment.")
+        if declared.kind == StepKind.NOT_HELD:
+            verdict = _("By a wrong count, it was declared %(hour)s that the session is not held. Nothing was agreed.")
     by_key = {one.key: one for one in present}
     counted = {by_key[frozen["by"][seat]]: labels[seat] for seat in frozen["counted"]}
     others = [_describe_attendee(one, step) for one, step in present.items() if one not in counted]
@@ -86,6 +92,15 @@ def tell_quorum(session: Session, steps: Sequence[Step], declared: Step) -> list
         *([blocks.make_paragraph(_("These also attended, without counting for the quorum:"))] if others else []),
         *blocks.make_table(columns, others, (4, 5, 5, 2)),
     ]
+
+
+def tell_recounts(floor: Floor) -> Iterator[Block]:
+    """Yield each correction of the roll: why, and what stood before."""
+    for step in floor.of_kind(StepKind.RECOUNT):
+        said = _("The roll call was corrected %(hour)s, for this reason:")
+        yield blocks.make_paragraph(said % {"hour": say_hour(floor.session, step.when, with_day=True)})
+        yield from blocks.split_paragraphs(step.text, "quote")
+        yield from map(blocks.make_paragraph, tell_changes(floor, step))
 
 
 def _describe_attendee(one: Attendee, arrival: Step, *, with_institution: bool = True) -> list[str]:

@@ -22,6 +22,7 @@ _SUBSTANCE = (
     StepKind.AGREEMENT,
     StepKind.ACCREDITATION,
     StepKind.CORRECTION,
+    StepKind.RECOUNT,
 )
 _OF_THE_AGENDA = (Change.ADDED, Change.REWORDED, Change.WITHDRAWN)
 

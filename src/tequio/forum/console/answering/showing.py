@@ -10,7 +10,7 @@ from tequio.forum.console.queries import Board
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import SessionState
 
-_ADDRESSES = ("console", "live", "pulse", "act", "act_reading", "write_act")
+_ADDRESSES = ("console", "live", "pulse", "act", "act_reading", "write_act", "roll")
 
 
 def describe_page(board: Board) -> dict[str, Any]:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from functools import cached_property
@@ -13,7 +14,8 @@ from tequio.forum.approvals.queries import is_approvable
 from tequio.forum.console.queries.saying import name_attendee, tell_outcome, tell_quorum, tell_step
 from tequio.forum.floor.models import Agreement, Attendee, Step, Vote
 from tequio.forum.floor.queries import Floor, Quorum, label_every_seat
-from tequio.forum.floor.vocab import FIRM, Ballot, StepKind, VoteMethod
+from tequio.forum.floor.queries.recount import find_annulled, tell_changes
+from tequio.forum.floor.vocab import FIRM, Ballot, Fate, StepKind, VoteMethod
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import ItemKind, SessionMode, SessionState
@@ -85,6 +87,9 @@ class Note(NamedTuple):
     is_new_day: bool
     is_struck: bool
     words: str
+    changes: Sequence[str] = ()  # of a correction of the roll
+    is_recounted: bool = False
+    is_added: bool = False
 
 
 class Result(NamedTuple):
@@ -93,6 +98,7 @@ class Result(NamedTuple):
     vote: Vote
     outcome: str
     voters: list[tuple[str, str]]
+    is_recounted: bool = False
 
 
 class Board:
@@ -210,11 +216,13 @@ class Board:
         """The votes that were closed, the latest first."""
         labels = label_every_seat(self.session)
         said = dict(Ballot.choices)
+        recounted = {one.vote_id for one in self.floor.steps if one.number in self.recounted}
         return [
             Result(
                 one,
                 tell_outcome(one),
                 [(labels[seat], str(said.get(one.ballots.get(seat), ""))) for seat in one.frozen["voters"]],
+                one.pk in recounted,
             )
             for one in reversed(self.floor.votes)
             if one.result
@@ -229,15 +237,33 @@ class Board:
             if one.kind == StepKind.VOTING and one.vote and one.vote.result and one.vote.method == VoteMethod.UNANIMITY:
                 continue
             is_timed = not self.session.is_retold or one.kind in (StepKind.OPENING, StepKind.CLOSING)
-            before, day = day, place.day_of(one.when)
-            when = one.when if is_timed else None
-            found.append(Note(one.key, one.number, one.kind, when, day != before, one.is_struck, tell_step(one)))
+            before, day = day, day if one.before else place.day_of(one.when)
+            when = one.when if is_timed and not one.before else None
+            changes = tell_changes(self.floor, one) if one.changes else ()
+            mended = (changes, one.number in self.recounted, bool(one.before))
+            found.append(
+                Note(one.key, one.number, one.kind, when, day != before, one.is_struck, tell_step(one), *mended)
+            )
         return found
+
+    @cached_property
+    def recounted(self) -> set[int]:
+        """The numbers of the steps whose figures a correction of the roll changed."""
+        changes = (one for step in self.floor.of_kind(StepKind.RECOUNT) for one in step.changes)
+        return {one["step"] for one in changes if one["fate"] == Fate.RECOUNTED}
+
+    @property
+    def last_recount(self) -> Step | None:
+        return next(iter(self.floor.of_kind(StepKind.RECOUNT)[-1:]), None)
+
+    @cached_property
+    def annulled(self) -> list[Vote]:
+        return find_annulled(self.floor)
 
     @cached_property
     def strikable(self) -> list[Note]:
         """The notes that could be undone, the latest first."""
-        return [one for one in reversed(self.notes) if not one.is_struck and one.kind not in FIRM]
+        return [one for one in reversed(self.notes) if not (one.is_struck or one.is_added or one.kind in FIRM)]
 
     @property
     def last(self) -> Note | None:

@@ -31,7 +31,7 @@ def tell_outcome(vote: Vote) -> str:
 def tell_quorum(opening: Step) -> str:
     """Say afterwards whether there was quorum when the roll was called."""
     said: dict[str, object] = opening.frozen
-    if opening.kind == StepKind.OPENING:
+    if opening.frozen["present"] >= opening.frozen["needed"]:
         return _("There was quorum at the opening: %(present)s of %(seats)s seats; needed: %(needed)s.") % said
     return _("There was no quorum: %(present)s of %(seats)s seats; needed: %(needed)s.") % said
 

@@ -25,6 +25,7 @@ from tequio.forum.floor.actions.presence import (
     note_departure,
     note_recusal,
 )
+from tequio.forum.floor.actions.recount import correct_roll, follow_correction
 from tequio.forum.floor.actions.striking import strike_step
 from tequio.forum.floor.actions.votes import close_vote, open_vote, vote_unanimously
 
@@ -35,7 +36,9 @@ __all__ = [
     "close_vote",
     "correct_agreement",
     "correct_attendees",
+    "correct_roll",
     "declare_not_held",
+    "follow_correction",
     "keep_intervention",
     "note_arrival",
     "note_departure",

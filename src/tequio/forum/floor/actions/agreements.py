@@ -47,7 +47,8 @@ def take_agreement(
     if done := pen.find_repeat(StepKind.AGREEMENT):
         return done
     pen.expect(SessionState.OPEN)
-    if (number := len(pen.floor.of_kind(StepKind.AGREEMENT)) + 1) > ordinal.MOST:
+    taken = [one.agreement.number for one in pen.floor.of_kind(StepKind.AGREEMENT) if one.agreement]
+    if (number := max(taken, default=0) + 1) > ordinal.MOST:
         raise Refused(None, _("A session holds at most %(most)s agreements.") % {"most": ordinal.MOST})
     kind = values.get("kind") or (AgreementKind.DECISION if vote else AgreementKind.INFORMATIVE)
     vote = _check_vote(pen, kind, vote)

@@ -4,8 +4,10 @@ from __future__ import annotations
 
 from datetime import datetime
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from django.db import transaction
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from tequio.forum.actions import reopen_nomination
@@ -27,6 +29,7 @@ _PRESENCE = (StepKind.ARRIVAL, StepKind.DEPARTURE, StepKind.RECUSAL)
 # What no later step depends on, and what tells no fact.
 _LOOSE = (StepKind.ITEM, StepKind.INTERVENTION)
 _TRACED = (*_PRESENCE, *_LOOSE, StepKind.VOTING, StepKind.ACCREDITATION)
+_MENDING = (StepKind.STRIKE, StepKind.RECOUNT)
 _DECIDING = (StepKind.RESULT, StepKind.AGREEMENT, StepKind.ACCREDITATION)
 _STATE_BEFORE: dict[str, str] = {
     StepKind.OPENING: SessionState.CALLED,
@@ -68,6 +71,11 @@ def strike_step(
     if step.kind in _TRACED:
         audit(pen.trace(struck), actor=actor, at=at)
         return struck
+    record(_name_struck(pen, step, words), actor=actor, at=at)
+    return struck
+
+
+def _name_struck(pen: Pen, step: Step, words: str) -> events.StepStruck:
     gone: dict[str, Any] = {
         "vote": step.vote.urn if step.vote else None,
         "agreement": step.agreement.urn if step.agreement else None,
@@ -78,8 +86,7 @@ def strike_step(
         "state": str(pen.session.state),
         "why": hash_text(words),
     }
-    record(events.StepStruck(**pen.names, **gone, **said), actor=actor, at=at)
-    return struck
+    return events.StepStruck(**pen.names, **gone, **said)
 
 
 def _find_loose(pen: Pen, asked: Step) -> Step:
@@ -89,17 +96,28 @@ def _find_loose(pen: Pen, asked: Step) -> Step:
         raise Refused("step", _("This note cannot be struck out: note again what is right."))
     if step.kind == StepKind.NOT_HELD and Session.objects.filter(first_call=pen.session).exists():
         raise Refused("step", _("Its second call is written already."))
+    _expect_no_frozen_act(step)
+    for later in reversed(pen.floor.steps):
+        if later.place > step.place and later.kind not in _MENDING and _rests_on(later, step):
+            raise Refused("step", _tell_hindrance(pen, later, step))
+    return step
+
+
+def _tell_hindrance(pen: Pen, later: Step, step: Step) -> str:
+    """Say what stands in the way, by the hour and the words that the page shows of it."""
+    if step.kind in (StepKind.ARRIVAL, StepKind.DEPARTURE) and pen.floor.opening:
+        return _("A later note rests on this one. Use «Correct the roll call», which counts everything again.")
+    words = later.agreement or later.vote or later.attendee
+    note = later.get_kind_display() + (f": {Truncator(str(words)).words(12, truncate='…')}" if words else "")
+    said = {"hour": f"{later.when.astimezone(ZoneInfo(pen.session.jurisdiction.time_zone)):%H:%M}", "note": note}
+    return _("A later note rests on this one (%(hour)s, %(note)s): strike that out first.") % said
+
+
+def _expect_no_frozen_act(step: Step) -> None:
     if step.kind == StepKind.RESULT and step.vote and _approved_frozen_act(step.vote):
         raise Refused(
             "step", _("This vote is on minutes that have since been published: only an addendum can correct it.")
         )
-    for later in reversed(pen.floor.steps):
-        if later.number > step.number and later.kind != StepKind.STRIKE and _rests_on(later, step):
-            said = {"kind": later.get_kind_display(), "number": later.number}
-            raise Refused(
-                "step", _("A later note rests on this one (%(number)s: %(kind)s): strike that out first.") % said
-            )
-    return step
 
 
 def _approved_frozen_act(vote: Vote) -> bool:

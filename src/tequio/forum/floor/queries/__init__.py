@@ -54,11 +54,13 @@ class Floor:
 
     @cached_property
     def log(self) -> list[Step]:
-        return list(self.session.log.select_related("item__parent", "attendee", "holder__seat", "vote", "agreement"))
+        return list(
+            self.session.log.select_related("item__parent", "attendee", "holder__seat", "vote__item", "agreement")
+        )
 
     @cached_property
     def steps(self) -> list[Step]:
-        return [one for one in self.log if not one.is_struck]
+        return sorted((one for one in self.log if not one.is_struck), key=lambda one: one.place)
 
     @cached_property
     def seats(self) -> list[Seat]:
@@ -87,9 +89,9 @@ class Floor:
     @cached_property
     def arrivals(self) -> dict[int | None, Step]:
         """The last arrival of each attendee who is there now, by the attendee's key in the table."""
-        since = max(self.adjournments, default=0)
+        since = max((one.place for one in self.steps if one.number in self.adjournments), default=0)
         moves = self.of_kind(StepKind.ARRIVAL, StepKind.DEPARTURE)
-        last = {one.attendee_id: one for one in moves if one.number > since}
+        last = {one.attendee_id: one for one in moves if one.place > since}
         return {who: one for who, one in last.items() if one.kind == StepKind.ARRIVAL}
 
     @cached_property
@@ -146,6 +148,16 @@ class Floor:
         sitters = self.room.find_sitters(self.rules) | self.room.find_sitters(self.rules, _with_parent(item))
         by = {seat: keys[who] for seat, who in sitters.items()}
         return {**json_value(vars(quorum)), "present": quorum.present, "majority": str(self.rules.majority), "by": by}
+
+    def go_back(self, steps: list[Step], step: Step) -> Floor:
+        """Return the session as some steps leave it, at the hour and under the rules of the step that follows them."""
+        then, stages = (
+            Floor(self.session, step.when),
+            [self.session.procedure, *self.session.procedure.get("later", ())],
+        )
+        rules = stages[sum(one.kind == StepKind.SUCCESSION for one in (*steps, step))]
+        then.steps, then.rules = steps, Rules.from_json({name: rules[name] for name in rules if name != "later"})
+        return then
 
     def of_kind(self, *kinds: str) -> list[Step]:
         """Return the steps of some kinds."""

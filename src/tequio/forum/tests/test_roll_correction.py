@@ -1,0 +1,236 @@
+"""A wrong tick in the roll call, seen some votes later, is put right by one correction, which…"""
+
+from __future__ import annotations
+
+from itertools import product
+from types import SimpleNamespace
+
+import pytest
+from lxml import html
+
+from tequio.formalities.tests.checks import AT, each, holds, in_silence, saved, stated
+from tequio.forum.acts import actions as acts
+from tequio.forum.acts.papers import assembly, blocks
+from tequio.forum.acts.queries import find_act, find_approval
+from tequio.forum.console.queries import offering, read_board
+from tequio.forum.floor import actions, verdict
+from tequio.forum.floor.queries import read_floor
+from tequio.forum.floor.queries.recount import Unseen, list_annulled, tell_changes
+from tequio.forum.ledger.queries import read_roll
+from tequio.forum.sessions.actions import save_item
+from tequio.forum.tests import worlds, worlds_acts
+from tequio.forum.tests.worlds_bodies import nominate
+from tequio.forum.tests.worlds_floor import agreed, noting, opened, voted
+from tequio.kit import clock
+from tequio.kit.canonical import hash_text
+from tequio.people.tests.kept import kept
+from tequio.people.tests.rows import DAY, HOUR, reread
+from tequio.record import queries as record
+from tests.refusals import denied, refused
+
+
+@kept
+def _build(at):
+    world = worlds.nuevo_leon(at)
+    world = SimpleNamespace(**vars(world), **vars(worlds.secretariat(world, at, tie="casting")))
+    world.session = opened(world, at, present=6)  # of nine; five are needed
+    world.by, world.ids = noting(world, world.session, at), each(world.seats, "public_id")
+    world.arrivals, world.opening = read_floor(world.session).of_kind("arrival"), world.session.log.get(kind="opening")
+    return world
+
+
+@pytest.fixture
+def w(db, settings):
+    world = _build(AT)
+    settings.LANGUAGE_CODE = "en"
+    with clock.frozen(AT):
+        yield world
+
+
+def count(w, question, method, **said):
+    vote = actions.open_vote(question=question, method=method, **w.by).vote
+    return actions.close_vote(vote=vote, **said, **w.by).vote
+
+
+def call_names(w, question, ballots, **more):
+    said = {"y": "yes", "n": "no", "a": "abstain"}
+    return count(w, question, "roll-call", ballots=dict(zip(w.ids, map(said.get, ballots), strict=False)), **more)
+
+
+def correct(w, **said):
+    step = actions.correct_roll(**{"reason": "Me equivoqué de renglón."} | said, **w.by)
+    w.session.refresh_from_db()
+    return "\n".join(tell_changes(read_floor(w.session), step))
+
+
+def read_act(w):
+    return "\n".join(blocks.list_texts(assembly.assemble_act(find_act(reread(w.session))).document["blocks"]))
+
+
+@pytest.mark.postgres
+def test_recounts_five_votes_and_annuls_only_those_that_do_not_hold(w):
+    unanimous, wide = agreed(w, w.session, AT), call_names(w, "Holgada", "yyyynn")
+    narrow = count(w, "Justa", "secret", totals={"yes": 4, "no": 2})
+    actions.note_departure(attendee=w.arrivals[4].attendee, **w.by)
+    short = agreed(w, w.session, AT, text="Se compra la sede.")
+    actions.note_arrival(holder=w.titulars[4], **w.by)
+    last = agreed(w, w.session, AT)
+
+    told = correct(w, wrong=[w.arrivals[5]])
+
+    saved(unanimous.vote, yes=5, is_struck=False)
+    saved(wide, yes=4, no=1, is_struck=False)
+    saved(narrow, yes=4, no=2, is_struck=False)  # three of five at worst
+    saved(short.vote, yes=5, is_struck=True)
+    assert each(read_floor(w.session).agreements, "pk") == [unanimous.pk, last.pk]
+    assert agreed(w, w.session, AT).number == 4
+    facts = list(record.entries_of(w.session.urn).filter(type="forum.roll-corrected"))
+    holds(facts[0].stated.data, present=5, recounted=4, annulled=1, why=hash_text("Me equivoqué de renglón."))
+    for words in (
+        "The roll call. Seats that count: 5, not 6; needed: 5.",
+        "4 in favour, 2 against, 0 abstaining. Counted again: 4 in favour, 1 against, 0 abstaining.",
+        "«Holgada». Its result stands.",
+        "Votes noted: 6; seats that could vote: 5.",
+        "There was no quorum: the vote is annulled",
+        "falls with its vote. It said: «Se compra la sede.»",
+    ):
+        assert words in told
+        assert words in read_act(w)
+    assert "Seats present: 5 of the 9" in read_act(w)
+    actions.close_session(**w.by)
+    assert [read_roll(one).marks[0].presence for one in w.seats[4:6]] == ["titular", "absent"]
+
+
+def test_annuls_what_would_or_could_end_otherwise(w):
+    turned, unsure = (
+        call_names(w, "Cambia", "yyynnn", casting="no"),
+        count(w, "Duda", "totals", totals={"yes": 3, "abstain": 3}),
+    )
+    cast = call_names(w, "Calidad", "yyynnn", casting="yes")
+    told = correct(w, wrong=[w.arrivals[5]]).splitlines()
+    assert ("would be another" in told[2], "could be another" in told[3]) == (True, True)
+    assert [reread(one).is_struck for one in (turned, unsure, cast)] == [True, True, False]
+    saved(cast, yes=3, no=2, casting="")
+    assert read_board(w.session).annulled == [turned, unsure]
+    voted(w, w.session, AT, question="Duda")
+    assert (read_board(reread(w.session)).annulled, list_annulled(w.body, AT)) == ([turned], [])
+    actions.close_session(**w.by)
+    (matter,) = list_annulled(w.body, AT)
+    later = opened(w, AT + DAY)
+    said = {"values": {"text": matter.text, "matter": matter.urn}, "parent": later.items.get(kind="general")}
+    voted(w, later, AT + DAY, item=save_item(**said, **noting(w, later, AT + DAY)))
+    assert ("«Cambia»" in matter.text, list_annulled(w.body, AT)) == (True, [])
+
+
+def test_counts_somebody_from_when_she_was_there_and_gives_her_no_ballot_that_she_did_not_say(w):
+    first, named = voted(w, w.session, AT), call_names(w, "Nominal", "yyyyyy")
+    late = actions.note_arrival(holder=w.titulars[6], **w.by | {"at": AT + HOUR})
+    correct(w, came=[w.titulars[6]], came_before=w.opening)
+    saved(first, yes=7, is_unanimous=True)
+    saved(named, yes=6, is_unanimous=False, is_approved=True)
+    saved(late, is_struck=True)
+    assert "Seats present: 7 of the 9" in read_act(w)
+    correct(w, left=[w.titulars[6]], left_before=named.steps.get(kind="voting"))
+    saved(named, is_unanimous=True)
+    board = read_board(w.session)
+    assert (board.quorum.present, board.last.kind) == (6, "result")
+    kinds = each(offering.describe_for_script(board)["log"], "kind")
+    assert kinds[6:12] == ["arrival", "opening", "voting", "result", "departure", "voting"]
+
+
+def test_says_that_a_session_was_opened_without_quorum(w):
+    actions.keep_intervention(attendee=w.arrivals[5].attendee, text="Nunca lo dijo.", **w.by)
+    assert "So there was no quorum." in correct(w, wrong=w.arrivals[4:])
+    assert "with a wrong count" in read_act(w)
+    assert "Nunca lo dijo" not in read_act(w)
+    assert read_board(w.session).past_quorum.startswith("There was no quorum: 4 of 9")
+    actions.strike_step(step=w.opening, **w.by)
+
+
+def test_unseats_a_substitute_whose_vote_falls_and_counts_without_her(w):
+    named = nominate(w, w.seats[8], AT)
+    actions.note_departure(attendee=w.arrivals[4].attendee, **w.by)
+    actions.accredit_substitute(holder=named, vote=voted(w, w.session, AT), **w.by)
+    actions.note_arrival(holder=named, **w.by)
+    actions.note_arrival(holder=w.titulars[6], **w.by)
+    after = voted(w, w.session, AT)
+    assert "accreditation of" in correct(w, wrong=[w.arrivals[5]])
+    saved(named, since=None)
+    saved(after, yes=5, is_struck=False)
+    assert read_floor(w.session).quorum.present == 5
+
+
+def test_changes_nothing_until_its_consequences_are_confirmed_and_is_done_once(w):
+    voted(w, w.session, AT)
+    said = {"wrong": [w.arrivals[5]], "key": "k"}
+    with in_silence(), pytest.raises(Unseen) as first:
+        correct(w, **said, seen="")
+    voted(w, w.session, AT)
+    with pytest.raises(Unseen) as second:
+        correct(w, **said, seen=first.value.digest)
+    saved(w.arrivals[5], is_struck=False)
+    assert correct(w, **said, seen=second.value.digest) == "\n".join(second.value.lines)
+    stated(w.session, "vote-recounted", yes=5, present=5)
+    later = voted(w, w.session, AT).steps.last()
+    with in_silence():
+        correct(w, **said)
+        for step in (later, w.session.log.filter(kind="result").first()):
+            actions.follow_correction(correction=w.session.log.get(key="k"), step=step, actor=w.keeper, at=AT)
+
+
+def test_refuses_what_cannot_be_and_ends_with_the_act(w):
+    for said, words, field in (
+        ({}, "Tick what", None),
+        ({"wrong": [w.opening]}, "no longer in this session", "wrong"),
+        ({"wrong": w.arrivals[:1], "reason": " "}, "cannot be empty", "reason"),
+        ({"left": w.titulars[:1]}, "since when", "left_before"),
+        ({"came": w.titulars[:1], "came_before": w.opening}, "present at that moment already", "came"),
+        ({"left": w.titulars[8:], "left_before": w.opening}, "not noted as present", "left"),
+    ):
+        with refused(words, field):
+            correct(w, **said)
+    with refused("Use «Correct the roll call»", "step"):
+        actions.strike_step(step=w.arrivals[5], **w.by)
+    with refused("(09:00, Agreement: ", "step"):
+        actions.strike_step(step=agreed(w, w.session, AT).vote.steps.last(), text="Error.", **w.by)
+    worlds_acts.approve(w, w.session, AT)
+    correct(w, wrong=[w.arrivals[5]])
+    assert not find_approval(find_act(w.session)).is_given
+    worlds_acts.close(w, w.session, AT)
+    acts.freeze_act(**w.by)
+    with denied("addendum"):
+        correct(w, wrong=[w.arrivals[4]])
+
+
+def test_bounds_every_way_in_which_unknown_ballots_may_have_gone():
+    for yes, no, abstain, voters in product(range(4), range(4), range(3), range(1, 8)):
+        is_short = voters >= yes + no + abstain
+        possible = [
+            (a, b)
+            for a, b, c in product(range(voters + 1), repeat=3)
+            if a + b + c == voters and all(x >= y if is_short else x <= y for x, y in ((a, yes), (b, no), (c, abstain)))
+        ]
+        ends = [pick(possible, key=lambda one: one[0] - one[1]) for pick in (min, max)]
+        assert verdict.bound_tally(voters, yes, no, abstain) == ends
+
+
+@pytest.mark.slow
+def test_takes_two_pages_from_the_console_and_is_told_in_public(w, client):
+    actions.note_departure(attendee=w.arrivals[4].attendee, **w.by)
+    voted(w, w.session, AT, question="La sede", item=w.session.items.get(kind="specific"))
+    client.defaults["HTTP_ACCEPT_LANGUAGE"] = "es"
+    client.force_login(w.keeper.user)
+    address, console = w.session.address("roll"), w.session.address("console")
+    assert address in client.get(console).text
+    said = {"key": "k", "wrong": w.arrivals[5].key, "reason": "No vino."}
+    asked = html.fromstring(client.post(address, said).text)
+    assert "se anula" in asked.text_content()
+    assert client.post(address, said | {"seen": asked.xpath("//button[@name='seen']/@value")[0]}).url == console
+    actions.note_arrival(holder=w.titulars[4], **w.by)
+    (again,) = html.fromstring(client.get(console).text).xpath("//form[@data-again]")
+    client.post(console, dict(again.fields) | {"do": "vote"})
+    holds(read_floor(w.session).open_vote, question="La sede", item=w.session.items.get(kind="specific"))
+    client.logout()
+    public = html.fromstring(client.get(w.session.address("live")).text)
+    assert all(one in public.text_content() for one in ("No vino.", "se anula", "ve qué cambió"))
+    assert any("A favor: 5" in one.text_content() for one in public.iter("s"))

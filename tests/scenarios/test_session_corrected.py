@@ -1,0 +1,56 @@
+"""After a session's slips were put right, the monitor…"""
+
+from __future__ import annotations
+
+from collections.abc import Callable, Iterator
+from datetime import datetime
+from pathlib import Path
+from typing import Any
+
+import pytest
+from django.core.cache import cache
+
+from tequio.config.api import root
+from tequio.forum.floor import actions
+from tequio.forum.floor.models import Vote
+from tequio.forum.tests import worlds
+from tequio.forum.tests.worlds_floor import agreed, noting, opened
+from tequio.kit import clock
+from tequio.record import keeper
+from tequio.replay.monitor import Asked, watch
+
+pytestmark = pytest.mark.slow
+
+
+@pytest.fixture
+def look(
+    live_server: Any, settings: Any, tmp_path: Path, monkeypatch: Any, at: datetime
+) -> Iterator[Callable[[], str]]:
+    """What a monitor that remembers its earlier looks holds against the site."""
+
+    def accuse() -> str:
+        keeper.settle(at=at)
+        cache.clear()
+        asked = Asked(pages=100, files=100, per_minute=1_000_000, rest=lambda _seconds: None)
+        found = watch(live_server.url, tmp_path / "monitor", asked, edition="", now=clock.now).findings
+        return " ".join(str(one.values) for one in found if one.verdict == "SAYS OTHERWISE")
+
+    monkeypatch.setattr(root.throttle, "most", 1_000_000)
+    settings.BASE_URL, settings.LOG_ORIGIN = live_server.url, "log.example/bitacora"
+    settings.LOG_ROOT, settings.KEYS_ROOT = tmp_path / "log", tmp_path / "keys"
+    with clock.frozen(at):
+        yield accuse
+
+
+def test_accepts_a_recount_and_not_the_figures_that_it_replaced(look: Callable[[], str], at: datetime) -> None:
+    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    session = opened(board, at, present=6)
+    by, (wrong, gone, *_others) = noting(board, session, at), session.log.filter(kind="arrival")
+    stands = agreed(board, session, at)
+    actions.note_departure(attendee=gone.attendee, **by)
+    agreed(board, session, at)
+    actions.correct_roll(wrong=[wrong], reason="No vino.", **by)
+    assert look() == ""
+
+    Vote.objects.filter(pk=stands.vote_id).update(yes=6)
+    assert stands.vote.urn in look()
