@@ -7,11 +7,15 @@ from types import SimpleNamespace
 
 import pytest
 
+from tequio.contributions import actions as speaking
+from tequio.contributions.models import Contribution
 from tequio.drafting import actions
 from tequio.drafting.models import Document
 from tequio.drafting.tests import worlds
+from tequio.people.actions import erase_entry
 from tequio.people.tests import worlds as places
 from tequio.record import keeper
+from tequio.record.vocab import Basis
 from tests.scenarios.test_said_otherwise import MONDAY, look, named, served  # noqa: F401
 
 pytestmark = pytest.mark.slow
@@ -43,3 +47,20 @@ def test_a_review_that_was_shortened_cannot_hide_it(world: SimpleNamespace) -> N
     Document.objects.update(shortenings=[])
 
     assert "shortenings.0.reason" in list_accused(world)
+
+
+def test_an_edit_is_proven_and_erased_and_the_old_words_cannot_come_back(world: SimpleNamespace) -> None:
+    by = {"actor": places.STRANGER, "at": MONDAY}
+    about = {"thing": world.guide.urn, "jurisdiction": world.jurisdiction, "kind": "comment", "purpose": "review"}
+    said = [speaking.submit_contribution(**about, text="Trasnporte.", name="Vecina", **by) for _ in range(3)]
+    first = [speaking.edit_contribution(contribution=one, token=key, text="Tranporte.", **by) for one, key in said]
+    for one, token in said:
+        speaking.edit_contribution(contribution=one, token=token, text="Transporte.", **by)
+    assert list_accused(world) == set()
+
+    speaking.erase_contribution(contribution=said[0][0], token=said[0][1], keeps_text=False, **by)
+    erase_entry(event_id=first[1].edit, basis=Basis.values[0], actor=world.coordination, at=MONDAY)
+    assert list_accused(world) == set()
+
+    Contribution.objects.filter(state="shown").update(text="Trasnporte.", edit=None, edited_at=None)
+    assert list_accused(world) == {"text", "edited_at"}

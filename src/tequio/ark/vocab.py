@@ -71,5 +71,5 @@ NEVER_SHOWN = frozenset({
 # These may narrow what is shown of a file: they outdate the arks that hold it.
 OF_FILES = frozenset({"files.copy-renewed", "files.file-forgotten", "files.file-screened", "files.sharing-decided"})
 # These outdate no ark that was written before the contribution came: spam is hidden every day, and anybody can erase.
-OF_CONTRIBUTIONS = frozenset({"contributions.contribution-erased", "contributions.contribution-hidden"})
+OF_CONTRIBUTIONS = frozenset(f"contributions.contribution-{how}" for how in ("edited", "erased", "hidden"))
 MOST_A_DAY = 3  # arks of a place in 24 hours, after which only its coordination has another written

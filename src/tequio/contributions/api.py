@@ -88,6 +88,7 @@ class ContributionOut(Thing):
     office: str | None = Field(description="Office that speaks (urn); null for anybody else")
     text: str = Field(description="The words; empty if it was hidden or withdrawn")
     submitted_at: datetime = Field(description="When it was said (UTC)")
+    edited_at: datetime | None = Field(description="When its author last edited its text (UTC); null if never")
     answer_by: date | None = Field(description="Last day to answer in time")
     answered_at: datetime | None = Field(description="When its last point was answered (UTC)")
     waited_days: float | None = Field(description="Days from being said to being answered")
@@ -215,14 +216,14 @@ def _describe_contributions(request: HttpRequest, rows: Sequence[Contribution]) 
     """Show contributions; nothing about what is no longer public."""
     public = record.resolve({one.thread.thing for one in rows})
     told = newest_by_subject(request, record.newest_of(one.thread.subject for one in rows))
-    shown = [one for one in rows if one.fact and one.state == State.SHOWN and one.thread.thing in public]
-    proofs = beside.disclosures_in({str(one.fact): queries.copies_in(one) for one in shown})
+    shown = [queries.copies_by_entry(one) for one in rows if one.state == State.SHOWN and one.thread.thing in public]
+    proofs = beside.disclosures_in({str(entry): names for held in shown for entry, names in held.items()})
     return [
         ContributionOut(
             **thing_fields(request, one, told, chain=one.thread.subject),
             about=one.thread.thing,
             purpose=Purpose(one.thread.purpose),
-            disclosures=proofs.get(str(one.fact), []),
+            disclosures=[*proofs.get(str(one.fact), []), *proofs.get(str(one.edit), [])],
             **_contribution_fields(one),
         )
         for one in rows
@@ -263,6 +264,7 @@ def _contribution_fields(one: Contribution) -> dict[str, Any]:
         "institution": one.office.institution.urn if one.office and is_shown else None,
         "text": one.text if is_shown else "",
         "submitted_at": one.submitted_at,
+        "edited_at": one.edited_at,
         "answer_by": one.due_on,
         "answered_at": one.answered_at,
         "waited_days": round(waited, 1) if waited is not None else None,

@@ -160,6 +160,23 @@ class ContributionEntered(Fact):
     answer_by: date | None
 
 
+class ContributionEdited(Fact):
+    """Whoever wrote it changed its text before anything rested on it. The new words are withheld, as the old ones were.
+
+    To erase the text of any of its entries erases that of all.
+    """
+
+    name = "contributions.contribution-edited"
+    topic = Topic.PARTICIPATION
+    sentence = _("Whoever wrote about “%(thing)s” edited their text: other words stood there before.")
+    shown = (
+        Shown("contributions", key=_ONE, says={"edited_at": at}, withheld={"text": True}, erased={"text": _WITHDRAWN}),
+    )
+
+    thing: str
+    contribution: str
+
+
 class PointsSeparated(Fact):
     """A long contribution was divided in points, so that each gets its own answer."""
 

@@ -96,6 +96,25 @@ class ErrorForm(SpeakForm):
         self.fields["text"].help_text = _("Say what you saw and what you expected. Only the coordination reads it.")
 
 
+class EditForm(RefusableForm):
+    """Other words for what one wrote; where its first line is a title, that stands apart."""
+
+    text = SpeakForm.base_fields["text"]
+
+    def __init__(self, data: Any, *, text: str, longest_title: int) -> None:
+        title, _break, rest = text.partition("\n")
+        super().__init__(data, initial={"title": title, "text": rest.strip() if longest_title else text})
+        if longest_title:
+            self.fields = {"title": forms.CharField(label=_("Title"), max_length=longest_title), **self.fields}
+            self.fields["text"].required = False
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The whole text."""
+        title = " ".join(self.cleaned_data.get("title", "").split())
+        return {"text": "\n\n".join(filter(None, (title, self.cleaned_data["text"])))}
+
+
 class AnswerForm(RefusableForm):
     """Answer a point."""
 

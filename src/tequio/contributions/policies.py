@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
@@ -149,6 +151,29 @@ def can_erase(actor: Actor, contribution: Contribution, token: str) -> Decision:
         if (user is not None and voice.user_id == user.pk) or (token and queries.voice_by_token(token) == voice):
             return YES
     return no(_("Only whoever wrote this can erase it, with the private link that they got."))
+
+
+def can_edit(actor: Actor, contribution: Contribution, token: str, at: datetime) -> Decision:
+    """Edit what one wrote: whoever may erase it, while it is about something public and nothing rests on it."""
+    if not can_erase(actor, contribution, token):
+        return no(_("Only whoever wrote this can edit it, with the private link that they got."))
+    if queries.find_thing(contribution.thread.thing) is None:
+        return no(_("Nobody can write about this: it is not public."))
+    return can_change_words(contribution, at)
+
+
+def can_change_words(contribution: Contribution, at: datetime) -> Decision:
+    """Give a contribution other words: not once somebody moderated, answered, arranged or supported these."""
+    thread, points = contribution.thread, contribution.points.all()
+    if contribution.fact is None or contribution.state != State.SHOWN or contribution.moderations.all():
+        return no(_("What was moderated or erased cannot be edited, nor can the report of an error."))
+    if any(one.ruling for one in points):
+        return no(_("It already has an answer, so its words stay as they are."))
+    if len(points) > 1 or any(one.group_id or one.assignee_id or one.outcome for one in points):
+        return no(_("Somebody is already working on its answer, so its words stay as they are."))
+    if not thread.is_open or (thread.is_past(thread.jurisdiction.day_of(at)) and not contribution.is_late):
+        return no(_("The time to comment is over, so its words stay as they are."))
+    return next((one.allowed for one in queries.edit_terms.ask(contribution, at) if one and not one.allowed), YES)
 
 
 def can_erase_copies(actor: Actor, contribution: Contribution) -> Decision:

@@ -29,7 +29,7 @@ from tequio.catalogue.events.versions import VersionErased, VersionWithdrawn
 from tequio.catalogue.inventory.events import LineWithdrawn
 from tequio.catalogue.planning.events import PublicationPlanWithdrawn
 from tequio.consultations.priorities.events import RankingWithdrawn
-from tequio.contributions.events import ContributionErased, ContributionHidden
+from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden
 from tequio.diagnostics.events import BriefWithdrawn
 from tequio.diagnostics.requests.events import RequestReportWithdrawn
 from tequio.formalities.correspondence.events import LetterWithdrawn
@@ -71,7 +71,7 @@ from tequio.web.page import demo_notice
 # is TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
-    CopyRemoved, SheetWithdrawn, WorkWithdrawn,
+    ContributionEdited, CopyRemoved, SheetWithdrawn, WorkWithdrawn,
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,

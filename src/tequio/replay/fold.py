@@ -302,6 +302,8 @@ class Fold:
             self._keep_word(place, key, name, file["sha256"], index, way)
         for name, is_always in shown.withheld.items():
             self._keep_word(place, key, f"{DISCLOSED}.{name}", [is_always, body.get("_sd", [])], index, Way.WITHHELD)
+        if shown.erased and shown.is_listed is None:  # a later entry, which withholds other words of the same thing
+            self.keep(f"erasable {body['id']}", json.dumps([[place, key, body["type"]]]))
         if shown.text:
             cited = [str(body["data"][shown.text.cited]), index, place, key]
             self._base.execute("UPDATE thing SET cited = ?, since = ? WHERE place = ? AND key = ?", cited)
@@ -358,10 +360,9 @@ class Fold:
 
     def _erase(self, body: Body, index: int) -> None:
         """Take in that values of an earlier entry were erased, and what is so of its thing from then on."""
-        erased = [body["data"]["entry"]]
-        for place, key, kind in self._base.execute(
-            "SELECT place, key, kind FROM thing WHERE born = ?", erased
-        ).fetchall():
+        erased = body["data"]["entry"]
+        born = self._base.execute("SELECT place, key, kind FROM thing WHERE born = ?", [erased]).fetchall()
+        for place, key, kind in born or json.loads(self.recall(f"erasable {erased}") or "[]"):
             for shown in self.book.get(kind, ()):
                 for name in body["data"]["names"] if shown.where == place else ():
                     for field, source in shown.erased.get(name, {}).items():

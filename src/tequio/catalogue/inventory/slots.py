@@ -13,7 +13,8 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.inventory import policies, queries
 from tequio.catalogue.inventory.lists import APPRAISALS, ATTRIBUTES, HOLDINGS, NEEDS, PHASES, SUMS, WANTED
-from tequio.catalogue.inventory.models import LINES, Attribute, Holding, Line, Need, Phase, Strategy, Want
+from tequio.catalogue.inventory.models import LINES, Attribute, Holding, Line, Need, Phase, Strategy, Support, Want
+from tequio.catalogue.inventory.vocab import LONGEST_WANT
 from tequio.catalogue.vocab import State
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import Contribution
@@ -21,6 +22,7 @@ from tequio.kit import finding
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
+from tequio.kit.policy import YES, no
 from tequio.people import queries as people
 from tequio.people.queries import Ability, Officer
 from tequio.record import queries as record
@@ -46,6 +48,7 @@ def fill_inventory() -> None:
     finding.add_rows("strategy", PHASES.title, partial(_list_published, Strategy), "scope", "infrastructure", rank=9)
     contributions.responsible.add(queries.find_answering)
     contributions.answer_pages.add(find_answer_page)
+    contributions.edit_terms.add(find_edit_terms)
     dictionaries.add(lambda: [field for one in (*_TABLES, SUMS) for field in one.fields])
     open_tables.add(lambda: [one.open_table(part="catalogue") for one in _TABLES])
     people.abilities.add(lambda: [Ability(words, policy, "catalogue") for words, policy in _ABILITIES])
@@ -61,6 +64,15 @@ def find_answer_page(contribution: Contribution) -> str:
     is_of_want = contribution.thread.thing.startswith(record.urn("want", ""))
     want = Want.objects.filter(contribution=contribution).first() if is_of_want else None
     return reverse("catalogue:answer_want", args=[want.jurisdiction.slug, want.public_id]) if want else ""
+
+
+def find_edit_terms(contribution: Contribution, _at: datetime) -> contributions.EditTerms | None:
+    """Say whether the words of a request for data can still be edited: until somebody supports it."""
+    if not find_answer_page(contribution):
+        return None
+    is_supported = Support.objects.filter(want__contribution=contribution).exists()
+    allowed = no(_("Somebody already supports it, so its words stay as they are.")) if is_supported else YES
+    return contributions.EditTerms(allowed, LONGEST_WANT)
 
 
 def holds_inventory(place: Any) -> bool:

@@ -147,3 +147,9 @@ def test_what_is_alike_is_public_here_and_shares_a_third_of_its_words(nl):
     assert queries.find_alike(nl.jurisdiction, "Datos de museos, teatros, cines y foros") == queries.Alike(
         made[:2], [held], [wanted]
     )
+
+
+def test_its_words_are_edited_only_until_somebody_supports_them(nl):
+    fresh, supported = want_data(nl, AT), want_data(nl, AT, title="Otros datos", supports=1)
+
+    assert [bool(slots.find_edit_terms(one.contribution, AT).allowed) for one in (fresh, supported)] == [True, False]

@@ -53,6 +53,16 @@ def can_support_proposal(actor: Actor, proposal: Proposal, at: datetime, *, is_g
     return calls.can_take_part(proposal.consultation, at)
 
 
+def can_edit_proposal(proposal: Proposal, at: datetime) -> Decision:
+    """Give a proposal other words: while its consultation is open, and nobody supports, merged or discusses these."""
+    if proposal.supports:
+        return no(_("Somebody already supports it, so its words stay as they are."))
+    others = proposal.words.thread.contributions.exclude(pk=proposal.words.pk)
+    if proposal.merged_into_id or proposal.merged.exists() or others.exists():
+        return no(_("It was merged with another or commented on, so its words stay as they are."))
+    return calls.can_take_part(proposal.consultation, at)
+
+
 def can_merge_proposal(actor: Actor, proposal: Proposal) -> Decision:
     """Merge a proposal with another that says the same: the coordination."""
     if proposal.merged_into_id:

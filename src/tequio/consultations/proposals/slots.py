@@ -11,6 +11,7 @@ from tequio.consultations import queries as calls
 from tequio.consultations.models import Consultation
 from tequio.consultations.proposals import policies, queries, tasks
 from tequio.consultations.proposals.lists import PROJECTS, PROPOSALS, say_support
+from tequio.consultations.proposals.vocab import LONGEST_TITLE
 from tequio.consultations.queries import PagePart
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import Contribution
@@ -32,6 +33,7 @@ def fill() -> None:
     calls.turnouts.add(queries.count_turnouts)
     contributions.answer_pages.add(find_answer_page)
     contributions.author_pages.add(lead_author)
+    contributions.edit_terms.add(find_edit_terms)
     jobs.timetables.add(tasks.timetable)
     dictionaries.add(lambda: [*PROPOSALS.fields, *PROJECTS.fields])
     open_tables.add(lambda: [PROPOSALS.open_table(part="consultations")])
@@ -62,3 +64,9 @@ def lead_author(contribution: Contribution, _token: str) -> list[Link]:
     """Lead whoever proposed to the page that others support."""
     found = queries.proposal_of(contribution)
     return [Link(_("See your proposal, and share it"), found.get_absolute_url())] if found and found.is_shown else []
+
+
+def find_edit_terms(contribution: Contribution, at: datetime) -> contributions.EditTerms | None:
+    """Say whether the words of a proposal can still be edited."""
+    found = queries.proposal_of(contribution)
+    return contributions.EditTerms(policies.can_edit_proposal(found, at), LONGEST_TITLE) if found else None

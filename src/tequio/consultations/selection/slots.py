@@ -23,6 +23,7 @@ from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
+from tequio.kit.policy import no
 from tequio.people import queries as people
 from tequio.people.queries import Officer, Visitor
 from tequio.record import queries as record
@@ -44,6 +45,7 @@ def fill() -> None:
     calls.page_parts.add(show_committee)
     proposals.proposal_pages.add(lead_to_dossier)
     contributions.author_pages.add(offer_dossier)
+    contributions.edit_terms.add(keep_scored_words)
     contributions.erasers.add(erase_dossier)
     people.duties.add_if_used(list_scores_owed)
     dictionaries.add(lambda: describe_columns(RANKING, "dictamen.csv"))
@@ -80,6 +82,15 @@ def offer_dossier(contribution: Contribution, token: str) -> list[Link]:
         url = reverse("consultations:write_own_dossier", args=[committee.consultation.jurisdiction.slug, token])
         return [Link(_("Document it for the committee"), url)]
     return []
+
+
+def keep_scored_words(contribution: Contribution, _at: datetime) -> contributions.EditTerms | None:
+    """Keep the words of a proposal as the committee scored them."""
+    proposal = proposals.proposal_of(contribution)
+    is_scored = proposal is not None and proposal.sheets.exists()
+    return (
+        contributions.EditTerms(no(_("The committee scored it, so its words stay as they are."))) if is_scored else None
+    )
 
 
 def erase_dossier(contribution: Contribution, at: datetime) -> None:

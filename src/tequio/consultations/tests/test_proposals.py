@@ -280,3 +280,27 @@ def test_a_picture_comes_with_the_consent_of_the_people_in_it(call: Any, client:
     assert list(send().context["form"].errors) == ["consent"]
     assert send(consent="given").status_code == 302
     assert Proposal.objects.get().contribution.files.get().file.consent == "given"
+
+
+@pytest.mark.parametrize("rest", ["support", "merge", "absorb", "close"])
+def test_its_author_edits_it_until_something_rests_on_it(
+    world: Any, call: Any, client: Client, at: datetime, rest: str
+) -> None:
+    (made, token), (other, _token) = propose(call, at, "Más trasnporte"), propose(call, at)
+    url, by = reverse("contributions:edit", args=[token, made.words.public_id]), {"actor": world.coordination, "at": at}
+    assert client.get(url).context["form"]["title"].value() == "Más trasnporte"
+    assert client.post(url, {"title": "a" * 141}).status_code == 422
+    assert client.post(url, {"title": "Más transporte", "text": "De noche."}).status_code == 302
+    assert (again(made).title, again(made).text) == ("Más transporte", "De noche.")
+    assert "Texto editado" in client.get(made.get_absolute_url()).text
+
+    if rest == "support":
+        support(made, [1], at)
+    elif rest == "close":
+        worlds.close(world, call, at)
+    else:
+        actions.merge_proposal(
+            proposal=made if rest == "merge" else other, kept=other if rest == "merge" else made, **by
+        )
+
+    assert client.get(url).status_code == 403

@@ -94,9 +94,14 @@ def test_other_criteria_lose_no_word_and_take_no_mark_meant_for_the_old(
     assert all(words in refused.text for words in worlds.STATEMENTS.values())
 
 
-def test_the_first_score_freezes_criteria_places_and_dossier(sitting: Any, world: Any, at: datetime) -> None:
+def test_the_first_score_freezes_criteria_places_and_dossier(
+    sitting: Any, world: Any, client: Any, at: datetime
+) -> None:
+    words = reverse("contributions:edit", args=[sitting.token, sitting.first.words.public_id])
+    assert client.get(words).status_code == 200
     score(sitting.first, world.monitoring, at, 5, 0)
 
+    assert client.get(words).status_code == 403
     for change in (
         {"criteria": [("Impacto social", 1), ("Innovación", 1)]},
         {"places": 2},

@@ -6,6 +6,7 @@ from tequio.contributions.actions.moderation import hide_contribution, restore_c
 from tequio.contributions.actions.rules import change_rules
 from tequio.contributions.actions.speaking import (
     bring_comments,
+    edit_contribution,
     enter_contribution,
     report_error,
     submit_contribution,

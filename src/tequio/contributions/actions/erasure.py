@@ -54,6 +54,8 @@ def erase_copies(*, event_id: UUID, names: Collection[str], actor: Actor, at: da
     Returns the names of the values of which there was a copy; of an entry that is not a contribution's, none.
     """
     found = Contribution.objects.select_related("thread__jurisdiction").filter(fact=event_id).first()
+    if found is None and "text" in names:
+        found, names = queries.find_edited(event_id), ("text",)
     if found is None:
         return set()
     contribution = _locking.lock_contribution(found)
@@ -90,11 +92,18 @@ def _erase_values(contribution: Contribution, values: Collection[str], at: datet
         contribution.points.update(text="")
         _grouping.leave_groups(contribution)
         queries.erasers.ask(contribution, at)
+        _erase_versions(contribution, at)
     contribution.save()
     for one in contribution.files.select_related("file"):
         if one.withheld_as in values:
             one.delete()
             files.forget_file(file=one.file, tenant=contribution.thread.jurisdiction.urn, actor=SYSTEM, at=at)
+
+
+def _erase_versions(contribution: Contribution, at: datetime) -> None:
+    """Erase every wording that the record keeps of an edited text, whichever of them was asked for."""
+    for entry in (str(contribution.fact), *queries.list_edits(contribution)) if contribution.edit else ():
+        erase_withheld(event_id=UUID(entry), names=["text"], at=at)
 
 
 @transaction.atomic

@@ -18,6 +18,7 @@ from tequio.contributions.actions import _letters, _locking
 from tequio.contributions.events import (
     CommentsBrought,
     CommentsTakenBack,
+    ContributionEdited,
     ContributionEntered,
     ContributionPlaced,
     ContributionSubmitted,
@@ -158,6 +159,26 @@ def enter_contribution(
     if about:
         _letters.acknowledge(made, token, title=about.title)
     return made, token
+
+
+@transaction.atomic
+def edit_contribution(*, contribution: Contribution, token: str, text: str, actor: Actor, at: datetime) -> Contribution:
+    """Change the text of what one wrote, while nothing rests on it; it is marked as edited from then on.
+
+    The earlier words are shown no more, and are erased with the new ones. The same words again change nothing.
+    """
+    contribution = _locking.lock_contribution(contribution)
+    require(policies.can_edit(actor, contribution, token, at))
+    said = _check_text(text)
+    if said == contribution.text:
+        return contribution
+    if 0 < (most := queries.find_longest_title(contribution, at)) < words.length(said.partition("\n")[0]):
+        raise Refused("title", _("Say it in one line, of up to %(most)s characters.") % {"most": most})
+    fact = ContributionEdited(**_locking.event_fields(contribution), withheld={"text": said})
+    contribution.text, contribution.edited_at = said, at
+    contribution.edit = record(fact, actor=actor if contribution.office_id else Visitor(), at=at).event_id
+    contribution.save(update_fields=["text", "edited_at", "edit"])
+    return contribution
 
 
 @transaction.atomic

@@ -163,6 +163,9 @@ class Contribution(models.Model):
     answered_at = models.DateTimeField(null=True, blank=True)
     # The entry of the record that holds its salted digests.
     fact = models.UUIDField(null=True, blank=True)
+    # When its author last edited its text, and the entry that holds the digest of that text.
+    edited_at = models.DateTimeField(null=True, blank=True)
+    edit = models.UUIDField(null=True, blank=True)
 
     objects = ContributionQuerySet.as_manager()
     public_passage: record.Resolved | None = None  # queries.name_parts tells it

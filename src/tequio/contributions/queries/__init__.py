@@ -9,8 +9,13 @@ from tequio.contributions.queries.annexes import (
     select_annex,
 )
 from tequio.contributions.queries.authors import (
+    EditTerms,
     contribution_by_token,
+    edit_terms,
+    find_edited,
+    find_longest_title,
     forget_voice,
+    list_edits,
     recall_voice,
     remember_voice,
     voice_by_token,
@@ -32,6 +37,7 @@ from tequio.contributions.queries.speaking import (
     contributions_about,
     contributions_of,
     contributions_with_details,
+    copies_by_entry,
     copies_in,
     count_open_points,
     count_talk,

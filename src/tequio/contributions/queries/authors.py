@@ -2,19 +2,57 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Max, Q
 from django.http import HttpRequest
 
+from tequio.contributions.events import ContributionEdited
 from tequio.contributions.models import Contribution, Rules, Voice, VoiceLink
 from tequio.contributions.queries.speaking import contributions_with_details
 from tequio.contributions.vocab import SAME_VOICE, VOICE_MINUTES, State
-from tequio.kit import secret
+from tequio.kit import secret, urn
+from tequio.kit.policy import YES, Decision
+from tequio.kit.slot import Slot
 from tequio.kit.text import fold
+from tequio.record import queries as record
 
 _IN_SESSION = "voice"
+
+
+@dataclass(frozen=True)
+class EditTerms:
+    """Whether the words of a thing above may still be edited; and the longest first line, if that is a title."""
+
+    allowed: Decision = YES
+    longest_title: int = 0
+
+
+# Filled by the rooms above that keep their words in a contribution, or rest something on them; None of any other.
+edit_terms: Slot[[Contribution, datetime], EditTerms | None] = Slot("contributions.edit_terms")
+
+
+def find_longest_title(contribution: Contribution, at: datetime) -> int:
+    """Return how long the first line of a contribution may be where it is a title; zero where it is none."""
+    return max((one.longest_title for one in edit_terms.ask(contribution, at) if one), default=0)
+
+
+def list_edits(contribution: Contribution) -> list[str]:
+    """Return the ids of the entries that tell of edits of a contribution."""
+    entries = record.entries_of(contribution.thread.subject).filter(type=ContributionEdited.name)
+    return [said.id for one in entries if (said := one.stated) and said.data["contribution"] == contribution.urn]
+
+
+def find_edited(event_id: UUID) -> Contribution | None:
+    """Return the contribution of whose edit an entry tells."""
+    entry = record.entry(str(event_id))
+    if entry is None or entry.stated is None or entry.stated.type != ContributionEdited.name:
+        return None
+    named = urn.parse(entry.stated.data["contribution"]).id
+    return Contribution.objects.select_related("thread__jurisdiction").filter(public_id=named).first()
 
 
 def contribution_by_token(token: str) -> Contribution | None:

@@ -7,6 +7,7 @@ from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import UTC, date, datetime, timedelta
 from typing import Any
+from uuid import UUID
 
 from django.db.models import Exists, F, OuterRef, Prefetch, Q, QuerySet
 from django.db.models.functions import TruncDate
@@ -215,10 +216,20 @@ def _may_see_file(attached: Attachment, actor: Actor) -> bool:
 
 def disclosable_values(entries: Collection[str]) -> dict[str, set[str]]:
     """Say which personal values of some entries (ids) everybody reads on a page now: a bundle may disclose those."""
-    found = Contribution.objects.filter(fact__in=set(entries), state=State.SHOWN).select_related("thread")
-    rows = list(found.prefetch_related("points", "files"))
+    found = Contribution.objects.filter(Q(fact__in=set(entries)) | Q(edit__in=set(entries)), state=State.SHOWN)
+    rows = list(found.select_related("thread").prefetch_related("points", "files"))
     public = record.resolve({row.thread.thing for row in rows}) if rows else {}
-    return {str(row.fact): copies_in(row) for row in rows if row.thread.thing in public}
+    return {
+        str(key): names for row in rows if row.thread.thing in public for key, names in copies_by_entry(row).items()
+    }
+
+
+def copies_by_entry(contribution: Contribution) -> dict[UUID, set[str]]:
+    """Name the personal values that a contribution holds, by the entry that proves them: an edited text has its own."""
+    held, first, edit = copies_in(contribution), contribution.fact, contribution.edit
+    if first is None:
+        return {}
+    return {first: held - {"text"}, edit: held & {"text"}} if edit else {first: held}
 
 
 def copies_in(contribution: Contribution) -> set[str]:

@@ -14,9 +14,15 @@ AFTER = ("plans", "tracking")
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
-    """Add a question, one that was hidden, one about evidence, and the report of an error."""
+    """Add a question that was edited, one that was hidden, one about evidence, and the report of an error."""
     said = {"text": "¿Quién firma los convenios?", "email": "vecina@example.org"}
     world.asked, world.asked_token = worlds.ask(world, world.milestone, at, **said)
+    edited: dict[str, Any] = {
+        "token": world.asked_token,
+        "text": "¿Quién firma esos convenios?",
+        "actor": worlds.STRANGER,
+    }
+    world.asked = actions.edit_contribution(contribution=world.asked, **edited, at=at)
     world.moderated, _token = worlds.ask(world, world.lab, at, **said)
     worlds.hide(world.moderated, world.coordination, at)
     world.disputed, _token = worlds.ask(world, world.accepted, at, kind="dispute", **said)

@@ -10,7 +10,7 @@ from functools import cached_property
 
 from django.db.models import Count, QuerySet
 
-from tequio.contributions.events import ContributionErased, ContributionHidden, CopiesErased
+from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden, CopiesErased
 from tequio.contributions.matrix import queries as matrix
 from tequio.contributions.models import Contribution, Point, Thread, Voice
 from tequio.contributions.vocab import Origin, Passage
@@ -25,7 +25,7 @@ from tequio.people.queries import InstitutionNames, Officer, tenures_at
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
 
-TAKEN_BACK = (ContributionErased, ContributionHidden, CopiesErased, EntryErased)
+TAKEN_BACK = (ContributionEdited, ContributionErased, ContributionHidden, CopiesErased, EntryErased)
 _NUMBER = re.compile(r"\D{0,16}?(\d+)(?=[:.])")  # as a label begins: "Paragraph 3: …"
 
 
@@ -144,7 +144,7 @@ def find_voice(thread: Thread, email: str) -> Voice | None:
 
 
 def mark_taken_back() -> str:
-    """Return a mark that changes whenever anything that somebody said is hidden or erased."""
+    """Return a mark that changes whenever anything that somebody said is edited, hidden or erased."""
     names = [one.name for one in TAKEN_BACK]
     return "x".join(map(str, (record.count_entries(*names), *record.count_traces(*names))))
 

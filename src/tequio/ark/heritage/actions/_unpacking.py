@@ -18,7 +18,7 @@ from tequio.ark.heritage.queries.columns import list_tables
 from tequio.ark.heritage.queries.relics import name_nearest
 from tequio.ark.imports.verifying import Verified
 from tequio.contributions.models import Contribution
-from tequio.contributions.queries import copies_in
+from tequio.contributions.queries import copies_by_entry
 from tequio.files import actions as files
 from tequio.files.models import Blob, File
 from tequio.files.queries import open_incoming
@@ -48,8 +48,8 @@ def fill_tables(ark: Verified, actor: Actor, at: datetime) -> set[str]:
                 raise Malformed(f"{name} has not the size that its row says")
             _keep_pieces(ark.chunks(name), blob.media_type, actor, at)
     for said in Contribution.objects.prefetch_related("points", "files").iterator(500):
-        if said.fact:
-            keep_unproven(event_id=said.fact, values={name: getattr(said, name, "") for name in copies_in(said)})
+        for entry, held in copies_by_entry(said).items():
+            keep_unproven(event_id=entry, values={name: getattr(said, name, "") for name in held})
     return live
 
 

@@ -27,6 +27,7 @@ _SAID = (
     "channel",
     "source",
     "submitted_at",
+    "edited_at",
     "is_late",
     "passage",
     "quote",
@@ -73,6 +74,7 @@ class Row:
     answered_at: datetime | None
     first_answered_at: datetime | None
     outcome: Passage | None
+    edited_at: datetime | None = None
 
     @property
     def key(self) -> str:
@@ -199,6 +201,7 @@ def _make_row(point: _Values, beside: _Beside, place: Jurisdiction, today: date)
         channel=point["contribution__channel"],
         source=point["contribution__source"] if is_shown else "",
         submitted_at=point["contribution__submitted_at"],
+        edited_at=point["contribution__edited_at"],
         came_late=point["contribution__is_late"],
         passage=beside.passages.get(point["contribution__passage"]),
         quote=point["contribution__quote"] if is_shown else "",

@@ -12,7 +12,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_safe
 
-from tequio.contributions import actions
+from tequio.contributions import actions, policies
 from tequio.contributions import queries as contributions
 from tequio.contributions.models import Voice, thread_url
 from tequio.contributions.vocab import Purpose, State
@@ -116,6 +116,7 @@ def _tell_said(request: Request, found: Voice) -> dict[str, Any]:
     return {
         "shown": shown,
         "rows": [(one, fates.get(one.pk, ""), one.is_overdue(today)) for one in said],
+        "editable": [one for one in said if policies.can_change_words(one, clock.now())],
         "tally": queries.tally_voice(found),
         "screenings": files.screenings_of([file.file_id for one in said for file in one.files.all()]).values(),
     }
