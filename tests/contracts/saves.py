@@ -28,7 +28,7 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.tables import actions as working_tables
 from tequio.lab.actions import change_work
 from tequio.notices import actions as notices
-from tequio.outreach.actions import change_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.people import actions as people
 from tequio.people.electoral.actions import correct_period
 from tequio.people.models import Institution, Jurisdiction
@@ -88,7 +88,7 @@ def _change_pledge(world: SimpleNamespace, by: dict[str, Any]) -> object:
     held, reason = Pledge.objects.get(pk=world.pledge.pk), f"Otra razón: {by['at']}"
     values = {name: getattr(held, name) for name in ("institution", "signed_on", "signatory", "commitment")}
     values |= {"topic": " Otro tema ", "practices": ["Una ", "Otra"], "stated": 2}
-    return agreements.change_pledge(pledge=held, values=values, reason=reason, **by)
+    return agreements.WORKFLOW.change(item=held, values=values, reason=reason, **by)
 
 
 def _change_plan(world: SimpleNamespace, by: dict[str, Any]) -> object:
@@ -331,7 +331,7 @@ SAVES: dict[tuple[str, str], Save] = {
     ("lab.work-corrected", "change_work"): lambda world, by: change_work(
         work=world.initiative, values={"licence": " MIT "}, reason=f"Otra razón: {by['at']}", **by
     ),
-    ("outreach.item-corrected", "change_item"): lambda world, by: change_item(
+    ("outreach.item-corrected", "change_item"): lambda world, by: WORKFLOW.change(
         item=world.outing, values={"area": " MINA "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("practices.sheet-corrected", "change_sheet"): lambda world, by: bank.change_sheet(

@@ -9,7 +9,9 @@ opens with one imperative line; it is atomic (or its docstring names the transac
 - a path that runs to the end states one;
 - an early `return` may state none: nothing changed, so there is no fact;
 - a private function of the same room's actions may do the stating (its paths are counted where it is called); an action
-  of another room states its own fact, and is not counted.
+  of another room states its own fact, and is not counted;
+- a `Workflow` (`people/actions/workflow.py`) holds actions of the same shape. Whoever calls one of them has asked its
+  policy and stated its fact; `save_revision` only states.
 """
 
 from __future__ import annotations
@@ -20,7 +22,8 @@ from dataclasses import dataclass
 
 from tests.house.sources import Function, Module, place
 
-STATING = frozenset({"record", "audit"})
+STATING = frozenset({"record", "audit", "save_revision"})
+WORKFLOW_ACTIONS = frozenset({"draft", "change", "delete", "publish", "withdraw", "restore"})
 # Verbs that end like a third person.
 NOT_THIRD_PERSON = frozenset({"Address", "Discuss", "Dismiss", "Pass", "Press", "Process", "Focus"})
 MANY = 2
@@ -31,6 +34,16 @@ def called(node: ast.Call) -> str:
     if isinstance(node.func, ast.Attribute):
         return node.func.attr
     return node.func.id if isinstance(node.func, ast.Name) else ""
+
+
+def is_delegated(node: ast.Call) -> bool:
+    """Tell whether a call is of an action of a workflow: `WORKFLOW.publish(…)`, `SHEET_WORKFLOW.publish(…)`."""
+    func = node.func
+    return (
+        isinstance(func, ast.Attribute)
+        and func.attr in WORKFLOW_ACTIONS
+        and ast.unparse(func.value).endswith("WORKFLOW")
+    )
 
 
 def is_atomic(function: Function) -> bool:
@@ -216,10 +229,12 @@ def broken(module: Module, function: Function, private: Mapping[str, Function]) 
         yield place(
             module, function, f"{function.name} is not atomic, and its docstring does not say which transaction"
         )
-    if not any(isinstance(node, ast.Call) and called(node) == "require" for node in ast.walk(function)):
+    calls = [node for node in ast.walk(function) if isinstance(node, ast.Call)]
+    delegates = any(map(is_delegated, calls))
+    if not delegates and not any(called(node) == "require" for node in calls):
         yield place(module, function, f"{function.name} never calls require()")
     early, final = endings(function, private)
     if MANY in early | final:
         yield place(module, function, f"{function.name} may state two facts")
-    if not final or final - {1, MANY}:
+    if not delegates and (not final or final - {1, MANY}):
         yield place(module, function, f"{function.name} may end without its fact")

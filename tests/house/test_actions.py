@@ -3,12 +3,20 @@
 from __future__ import annotations
 
 import ast
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from textwrap import dedent
 
 import pytest
 
-from tests.house.actions_law import broken, called, exported, is_imperative, private_functions, public_actions
+from tests.house.actions_law import (
+    WORKFLOW_ACTIONS,
+    broken,
+    called,
+    exported,
+    is_imperative,
+    private_functions,
+    public_actions,
+)
 from tests.house.sources import SRC, Module, address_of, floors, nobody, own_modules, place, sample
 from tests.house.test_writes import is_excused
 
@@ -31,6 +39,11 @@ def offenders() -> Iterator[str]:
             yield from broken(module, function, private)
 
 
+def is_hidden(names: Sequence[str], public: frozenset[str]) -> bool:
+    """Tell whether an import names something that is neither an action nor a workflow."""
+    return any(name not in public and not name.endswith("WORKFLOW") for name in names)
+
+
 def past_the_door() -> Iterator[str]:
     """Yield the imports that reach into the actions of a room or a subject past what they hand out."""
     rooms = rooms_of_actions()
@@ -40,7 +53,7 @@ def past_the_door() -> Iterator[str]:
         for node, name, imported, _ in module.imports:
             to = address_of(f"{name}.{imported}" if imported else name)
             where = (to.room, to.subject)
-            if to.step == "actions" and where in rooms and where not in home and set(to.below) - public[where]:
+            if to.step == "actions" and where in rooms and where not in home and is_hidden(to.below, public[where]):
                 yield place(module, node, f"reaches for {'.'.join([*filter(None, to[:3]), *to.below])}")
 
 
@@ -136,6 +149,16 @@ def test_one_fact_is_the_law(body: str) -> None:
 )
 def test_the_law_of_one_fact_bites(body: str, says: str) -> None:
     assert f"close_call {says}" in verdict(body)
+
+
+def test_the_actions_of_a_workflow_have_the_shape_of_one() -> None:
+    (module,) = (one for one in own_modules() if one.parts == ("people", "actions", "workflow"))
+    methods = {one.name: one for one in module.functions()}
+    private = {name: one for name, one in methods.items() if name.startswith("_")}
+    found = {one.split(" ", 1)[1] for name in WORKFLOW_ACTIONS for one in broken(module, methods[name], private)}
+
+    takes_self = {f"{name} takes arguments without their names" for name in WORKFLOW_ACTIONS}
+    assert found - takes_self == {"restore may state two facts"}  # decision 0054
 
 
 def test_a_private_function_may_state_the_fact() -> None:

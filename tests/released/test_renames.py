@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from importlib import import_module
 from importlib.util import find_spec
+from inspect import unwrap
 from pkgutil import resolve_name
 from types import ModuleType
 
@@ -37,7 +38,7 @@ def test_is_a_name_that_is_found_and_left_its_old_place() -> None:
             assert import_module(old).__spec__.loader.__class__ is renames.OldNames, f"{old} is there still"
             continue
         owner = resolve_name(home)
-        assert getattr(owner, name) == found
+        assert unwrap(getattr(owner, name)) == unwrap(found)
         assert isinstance(vars(owner).get(name, renames.Renamed("")), renames.Renamed), f"{old} is there still"
 
 

@@ -173,8 +173,10 @@ def make_press_release(world: Any) -> Thing:
     return Thing(
         launch,
         Said("Texto", "media"),
-        lambda: outreach.publish_item(item=launch, **by(world)),
-        lambda said: outreach.change_item(item=launch, values={"release": said.words}, reason="Cambió.", **by(world)),
+        lambda: outreach.WORKFLOW.publish(item=launch, **by(world)),
+        lambda said: outreach.WORKFLOW.change(
+            item=launch, values={"release": said.words}, reason="Cambió.", **by(world)
+        ),
     )
 
 

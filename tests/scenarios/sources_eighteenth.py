@@ -20,7 +20,7 @@ from tequio.forum.models import Body
 from tequio.forum.tests.test_importing import import_act
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.tests.worlds_forum import browser
-from tequio.outreach.actions import publish_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.social import actions as social
 from tequio.outreach.social.imports.opening import read_sources
 from tequio.people import actions as people
@@ -74,7 +74,7 @@ def bring_report(world: SimpleNamespace, source: str) -> str:
     """Import the report of social networks, and return its address."""
     said: dict[str, Any] = {"title": "Reporte anual", "sources": read_sources([], source, "")}
     world.report = social.import_report(jurisdiction=world.jurisdiction, **said, **world.by)
-    publish_item(item=world.report, **world.by)
+    WORKFLOW.publish(item=world.report, **world.by)
     return str(world.report.get_absolute_url())
 
 

@@ -35,14 +35,14 @@ def test_only_its_pledge_says_how_a_pledged_practice_stands(world: SimpleNamespa
         worlds.draft(world, at, **said)
 
     turned = pledges.letter(world, at, practices=pledges.TITLES[::-1])
-    pledging.change_pledge(pledge=pledge, values=turned, reason="Otro orden.", actor=world.coordination, at=at)
+    pledging.WORKFLOW.change(item=pledge, values=turned, reason="Otro orden.", actor=world.coordination, at=at)
     pledging.report_practice(
         pledge=pledge, number=1, progress="published", url="https://nl.example/g", actor=world.liaison, at=at
     )
 
     assert [(one["progress"], one["link"]) for one in read_rows()] == [("published", "https://nl.example/g")]
     assert pledge.get_absolute_url() in read(sheet.get_absolute_url())
-    pledging.withdraw_pledge(pledge=pledge, reason="Se repite.", actor=world.coordination, at=at)
+    pledging.WORKFLOW.withdraw(item=pledge, reason="Se repite.", actor=world.coordination, at=at)
     assert [(one["progress"], one["link"]) for one in read_rows()] == [("", "")]
 
 

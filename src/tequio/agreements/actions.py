@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from difflib import SequenceMatcher
 from itertools import zip_longest
@@ -14,16 +14,14 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements import events, policies, queries
 from tequio.agreements.models import Pledge, Practice
-from tequio.agreements.vocab import LONGEST_LINE, MOST_PRACTICES, State
+from tequio.agreements.vocab import LONGEST_LINE, MOST_PRACTICES
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.proactive import Progress
-from tequio.kit.reason import take_reason
 from tequio.kit.text import fold, tidy
-from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
+from tequio.people.actions import Workflow
+from tequio.record.actions import record
 
 # How alike a word and its correction are, by difflib: one of five letters may gain another, one of ten may change one.
 _LEAST_LIKENESS = 0.9
@@ -31,108 +29,39 @@ _LEAST_LIKENESS = 0.9
 _WORDS = re.compile(r"\d|[^\W\d]+")
 
 
-@transaction.atomic
-def draft_pledge(*, jurisdiction: Jurisdiction, values: Mapping[str, Any], actor: Actor, at: datetime) -> Pledge:
-    """Write down a pledge, private until it is published.
+class PledgeWorkflow(Workflow[Pledge]):
+    """The life of a pledge."""
 
-    `values` has institution, topic, signed_on, signatory, practices (their titles), stated (how many the letter says)
-    and, where it cites one, commitment. Raises Refused if the letter says another number than there are titles.
-    """
-    require(policies.can_keep_pledges(actor, jurisdiction))
-    pledge = Pledge(jurisdiction=jurisdiction)
-    titles = _fill_pledge(pledge, values, at)
-    pledge.save()
-    _keep_practices(pledge, titles)
-    trace = events.PledgeDrafted(tenant=jurisdiction.urn, subject=pledge.urn, after={"pledge": str(pledge)})
-    audit(trace, actor=actor, at=at)
-    return pledge
+    model = Pledge
+    drafted, deleted = events.PledgeDrafted, events.PledgeDeleted
+    published, corrected, withdrawn = events.PledgePublished, events.PledgeCorrected, events.PledgeWithdrawn
 
+    def lock(self, item: Pledge) -> Pledge:
+        return lock_row(Pledge.objects.select_related("jurisdiction", "institution", "commitment"), item.pk)
 
-@transaction.atomic
-def change_pledge(
-    *,
-    pledge: Pledge,
-    values: Mapping[str, Any],
-    reason: str = "",
-    revision: int | None = None,
-    actor: Actor,
-    at: datetime,
-) -> Pledge:
-    """Change a pledge; once it is public, with a reason that is published. A reason alone changes nothing.
+    def fill(self, item: Pledge, values: Mapping[str, Any], at: datetime) -> None:
+        """Take institution, topic, signed_on, signatory, practices (their titles), stated (how many) and commitment.
 
-    `values` as in draft_pledge. What one institution reported is not said of another. Raises Refused if somebody else
-    saved since `revision`, or without the reason.
-    """
-    pledge = _lock_pledge(pledge)
-    require(policies.can_change_pledge(actor, pledge))
-    before = queries.write_text(pledge)[1]
-    if values["institution"].current_id != pledge.institution.current_id:
-        pledge.practices.all().delete()
-    _keep_practices(pledge, _fill_pledge(pledge, values, at))
-    text = queries.write_text(pledge)[1]
-    if text == before:
-        return pledge
-    if revision not in (None, pledge.revision):
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    if pledge.is_public:
-        pledge.reason = take_reason(reason)
-    pledge.revision += 1
-    pledge.save()
-    place = pledge.jurisdiction.urn
-    if pledge.is_public:
-        why = hash_text(pledge.reason)
-        record(events.PledgeCorrected(tenant=place, subject=pledge.urn, text=text, why=why), actor=actor, at=at)
-    else:
-        trace = events.PledgeDrafted(tenant=place, subject=pledge.urn, after={"pledge": str(pledge)})
-        audit(trace, actor=actor, at=at)
-    return pledge
+        What one institution reported is not said of another.
+        """
+        if item.pk and values["institution"].current_id != item.institution.current_id:
+            item.practices.all().delete()
+        titles = _fill_pledge(item, values, at)
+        if not item.pk:
+            item.save()
+        _keep_practices(item, titles)
+
+    def hash_words(self, item: Pledge) -> str:
+        return queries.write_text(item)[1]
+
+    def describe_facts(self, item: Pledge) -> dict[str, Any]:
+        return {"institution": item.institution.urn, "practices": item.practices.count}
+
+    def list_warnings(self, item: Pledge, step: str) -> Iterable[Any]:
+        return item.practices.all() if step == "delete" else ()
 
 
-@transaction.atomic
-def delete_pledge(*, pledge: Pledge, actor: Actor, at: datetime) -> None:
-    """Delete a pledge that was never public, with its practices."""
-    pledge = _lock_pledge(pledge)
-    require(policies.can_delete_pledge(actor, pledge))
-    trace = events.PledgeDeleted(tenant=pledge.jurisdiction.urn, subject=pledge.urn, before={"pledge": str(pledge)})
-    pledge.delete()
-    audit(trace, actor=actor, at=at)
-
-
-@transaction.atomic
-def publish_pledge(*, pledge: Pledge, actor: Actor, at: datetime) -> Pledge:
-    """Put a pledge on the public board. Once more changes nothing."""
-    pledge = _lock_pledge(pledge)
-    require(policies.can_keep_pledges(actor, pledge.jurisdiction))
-    if pledge.state == State.PUBLISHED:
-        return pledge
-    require(policies.can_publish_pledge(actor, pledge))
-    pledge.state = State.PUBLISHED
-    pledge.save()
-    fact = events.PledgePublished(
-        tenant=pledge.jurisdiction.urn,
-        subject=pledge.urn,
-        institution=pledge.institution.urn,
-        practices=pledge.practices.count(),
-        text=queries.write_text(pledge)[1],
-    )
-    record(fact, actor=actor, at=at)
-    return pledge
-
-
-@transaction.atomic
-def withdraw_pledge(*, pledge: Pledge, reason: str, actor: Actor, at: datetime) -> Pledge:
-    """Take a pledge from the public board; its page stays, with the reason. Once more changes nothing."""
-    pledge = _lock_pledge(pledge)
-    require(policies.can_keep_pledges(actor, pledge.jurisdiction))
-    if pledge.state == State.WITHDRAWN:
-        return pledge
-    require(policies.can_withdraw_pledge(actor, pledge))
-    pledge.reason = take_reason(reason)
-    pledge.state = State.WITHDRAWN
-    pledge.save()
-    fact = events.PledgeWithdrawn(tenant=pledge.jurisdiction.urn, subject=pledge.urn, why=hash_text(pledge.reason))
-    record(fact, actor=actor, at=at)
-    return pledge
+WORKFLOW = PledgeWorkflow()
 
 
 @transaction.atomic
@@ -143,7 +72,7 @@ def report_practice(
 
     Raises Refused where a published one has no address.
     """
-    pledge = _lock_pledge(pledge)
+    pledge = WORKFLOW.lock(pledge)
     require(policies.can_report_practices(actor, pledge))
     if progress not in Progress.values:
         raise Refused("progress", _("Choose how it stands."))
@@ -163,11 +92,6 @@ def report_practice(
     )
     record(fact, actor=actor, at=at)
     return practice
-
-
-def _lock_pledge(pledge: Pledge) -> Pledge:
-    found = Pledge.objects.select_related("jurisdiction", "institution", "commitment")
-    return lock_row(found, pledge.pk)
 
 
 def _fill_pledge(pledge: Pledge, values: Mapping[str, Any], at: datetime) -> list[str]:

@@ -25,7 +25,7 @@ def tell_pledge(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any
         "signed_on": date.fromisoformat(told["signed_on"]),
         "stated": len(told["practices"]),
     }
-    actions.publish_pledge(pledge=actions.draft_pledge(jurisdiction=place, values=values, **who), **who)
+    actions.WORKFLOW.publish(item=actions.WORKFLOW.draft(jurisdiction=place, values=values, **who), **who)
 
 
 def tell_practice(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:

@@ -78,12 +78,6 @@ class PledgeForm(RefusableForm):
         return {"values": values} | {name: values[name] for name in ("revision", "reason") if name in values}
 
 
-class WithdrawForm(RefusableForm):
-    """Why a pledge leaves the board."""
-
-    reason = reason_field()
-
-
 class PracticeForm(RefusableForm):
     """How a practice stands."""
 

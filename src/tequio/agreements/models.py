@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any, ClassVar
+
 from django.db import models
 from django.db.models import Case, Exists, OuterRef, Value, When
 from django.urls import reverse
@@ -12,9 +14,8 @@ from tequio.agreements.vocab import BADGES, LONGEST_LINE, State
 from tequio.kit import ids
 from tequio.kit.proactive import Progress
 from tequio.kit.route import make_slug
-from tequio.people.models import Inheritable, Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable
 from tequio.plans.models import Commitment
-from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
@@ -33,13 +34,13 @@ class PledgeQuerySet(models.QuerySet["Pledge"]):
         )
 
 
-class Pledge(Inheritable):
+class Pledge(Publishable, Inheritable):
     """The letter of an institution (R096: carta compromiso, also carta de publicación)."""
 
+    ROUTE = "agreements:{}"
     PASSED = PledgePassedOn
     IS_SIGNED = True
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="pledges")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="pledges")
     topic = models.CharField(_("topic"), max_length=LONGEST_LINE)
@@ -48,12 +49,8 @@ class Pledge(Inheritable):
     signatory = models.CharField(_("office or post that signs"), max_length=LONGEST_LINE)
     commitment = models.ForeignKey(Commitment, on_delete=models.PROTECT, null=True, blank=True, related_name="pledges")
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
-    # Why it was withdrawn or last corrected: public.
-    reason = models.TextField(blank=True)
-    # Counts the changes of its words, so that nobody undoes one without seeing it.
-    revision = models.PositiveIntegerField(default=0)
 
-    objects = PledgeQuerySet.as_manager()
+    objects: ClassVar[Any] = PledgeQuerySet.as_manager()
 
     class Meta:
         ordering = ["-signed_on", "-pk"]
@@ -67,20 +64,11 @@ class Pledge(Inheritable):
     @property
     def edit_link(self) -> Link:
         """The page where it is changed; its own once it was withdrawn."""
-        address = reverse("agreements:change", args=[self.jurisdiction.slug, self.public_id])
-        return Link(str(self), self.get_absolute_url() if self.state == State.WITHDRAWN else address)
+        return Link(str(self), self.get_absolute_url() if self.is_withdrawn else self.get_step_url("change"))
 
     @property
     def slug(self) -> str:
         return make_slug(str(self)) or "carta"
-
-    @property
-    def urn(self) -> str:
-        return record.urn("pledge", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != State.DRAFT
 
 
 class Practice(models.Model):

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
 from tequio.agreements.models import Pledge
 from tequio.agreements.vocab import State
@@ -19,34 +18,6 @@ def can_keep_pledges(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision
     if coordinates(actor, jurisdiction):
         return YES
     return no(_("Only the coordination records pledges."))
-
-
-def can_change_pledge(actor: Actor, pledge: Pledge) -> Decision:
-    """Change or correct it, unless it was withdrawn."""
-    if pledge.state == State.WITHDRAWN:
-        return no(_("This pledge was withdrawn: record a new one."))
-    return can_keep_pledges(actor, pledge.jurisdiction_id)
-
-
-def can_delete_pledge(actor: Actor, pledge: Pledge) -> Decision:
-    """Delete a draft that was never public."""
-    if pledge.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_keep_pledges(actor, pledge.jurisdiction_id)
-
-
-def can_publish_pledge(actor: Actor, pledge: Pledge) -> Decision:
-    """Make a draft public."""
-    if pledge.state == State.PUBLISHED:
-        return no(pgettext_lazy("pledge", "It is public already."))
-    return can_change_pledge(actor, pledge)
-
-
-def can_withdraw_pledge(actor: Actor, pledge: Pledge) -> Decision:
-    """Take it from the public board."""
-    if pledge.state != State.PUBLISHED:
-        return no(_("Only a public pledge can be withdrawn."))
-    return can_keep_pledges(actor, pledge.jurisdiction_id)
 
 
 def can_report_practices(actor: Actor, pledge: Pledge) -> Decision:

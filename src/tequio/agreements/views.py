@@ -9,7 +9,7 @@ from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from tequio.agreements import actions, forms, papers, policies, queries
 from tequio.agreements.lists import PLEDGES
@@ -21,8 +21,8 @@ from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
 from tequio.web.page import canonical, page
-from tequio.web.views.forms import answer_form, ask_to_delete
-from tequio.web.ways import Link
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages, link_to
 
 
 @require_safe
@@ -36,10 +36,7 @@ def show_pledge(request: Request, public_id: str, slug: str) -> HttpResponse:
         practices=queries.list_practices(pledge),
         board=PLEDGES.link(request),
         headings=[_("Practice"), _("How it stands"), _("Where it can be seen")],
-        may_change=policies.can_change_pledge(request.actor, pledge),
-        may_publish=policies.can_publish_pledge(request.actor, pledge),
-        may_delete=policies.can_delete_pledge(request.actor, pledge),
-        may_withdraw=policies.can_withdraw_pledge(request.actor, pledge),
+        buttons=PAGES.offer(request, pledge),
         may_report=policies.can_report_practices(request.actor, pledge),
         mark=record.about(pledge.urn) if pledge.is_public else None,
     )
@@ -73,7 +70,7 @@ def draft_pledge(request: Request) -> HttpResponse:
     """Write down a pledge."""
     require(policies.can_keep_pledges(request.actor, request.jurisdiction))
     form = forms.PledgeForm(posted(request), jurisdiction=request.jurisdiction)
-    save = partial(actions.draft_pledge, jurisdiction=request.jurisdiction)
+    save = partial(actions.WORKFLOW.draft, jurisdiction=request.jurisdiction)
     title, done = _("Record a pledge"), _("The draft was saved.")
     return answer_form(request, form, save, title=title, back=PLEDGES.link(request), done=done, then=redirect)
 
@@ -82,9 +79,9 @@ def draft_pledge(request: Request) -> HttpResponse:
 def change_pledge(request: Request, public_id: str) -> HttpResponse:
     """Change or correct a pledge."""
     pledge = _find_pledge(request, public_id)
-    require(policies.can_change_pledge(request.actor, pledge))
+    require(actions.WORKFLOW.can_change(request.actor, pledge))
     form = forms.PledgeForm(posted(request), jurisdiction=request.jurisdiction, pledge=pledge)
-    save = partial(actions.change_pledge, pledge=pledge)
+    save = partial(actions.WORKFLOW.change, item=pledge)
 
     def confirm_change(saved: Pledge) -> HttpResponse:
         """Say whether anything changed."""
@@ -95,44 +92,7 @@ def change_pledge(request: Request, public_id: str) -> HttpResponse:
         return redirect(saved)
 
     title = _("Correct the pledge")
-    return answer_form(request, form, save, title=title, lede=pledge, back=_back_to(pledge), then=confirm_change)
-
-
-@login_required
-def delete_pledge(request: Request, public_id: str) -> HttpResponse:
-    """Delete a pledge that was never public, after asking."""
-    pledge = _find_pledge(request, public_id)
-    require(policies.can_delete_pledge(request.actor, pledge))
-    delete, board = partial(actions.delete_pledge, pledge=pledge), PLEDGES.link(request).url
-    return ask_to_delete(request, delete, name=pledge, goes=pledge.practices.all(), back=_back_to(pledge), then=board)
-
-
-@login_required
-@require_POST
-def publish_pledge(request: Request, public_id: str) -> HttpResponse:
-    """Put a pledge on the public board."""
-    pledge = actions.publish_pledge(pledge=_find_pledge(request, public_id), actor=request.actor, at=now())
-    messages.success(request, _("The pledge is public now."))
-    return redirect(pledge)
-
-
-@login_required
-def withdraw_pledge(request: Request, public_id: str) -> HttpResponse:
-    """Take a pledge from the public board."""
-    pledge = _find_pledge(request, public_id)
-    require(policies.can_keep_pledges(request.actor, request.jurisdiction))
-    title = _("Withdraw the pledge")
-    return answer_form(
-        request,
-        forms.WithdrawForm(posted(request)),
-        partial(actions.withdraw_pledge, pledge=pledge),
-        title=title,
-        lede=pledge,
-        button=title,
-        is_danger=True,
-        back=_back_to(pledge),
-        done=_("The pledge was withdrawn, and its page says why."),
-    )
+    return answer_form(request, form, save, title=title, lede=pledge, back=link_to(pledge), then=confirm_change)
 
 
 @login_required
@@ -144,13 +104,12 @@ def report_practice(request: Request, public_id: str, number: int) -> HttpRespon
     form = forms.PracticeForm(posted(request), practice=practice)
     save = partial(actions.report_practice, pledge=pledge, number=number)
     title, done = _("How this practice stands"), _("Everybody can see how this practice stands.")
-    return answer_form(request, form, save, title=title, lede=practice, back=_back_to(pledge), done=done)
-
-
-def _back_to(pledge: Pledge) -> Link:
-    return Link(pledge, pledge.get_absolute_url())
+    return answer_form(request, form, save, title=title, lede=practice, back=link_to(pledge), done=done)
 
 
 def _find_pledge(request: Request, public_id: str) -> Pledge:
     visible = queries.pledges_for(request.actor, request.jurisdiction)
     return get_object_or_404(visible, public_id=public_id)
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, _find_pledge, lambda request, public_id: PLEDGES.link(request).url)

@@ -5,6 +5,7 @@ One line of `moved.csv` says where something lives now; nothing else is needed. 
     tequio.plans.old,tequio.plans.new                   a module that is no more, with whatever it held
     tequio.plans.models.Old,tequio.plans.models.New     a name that left a module
     tequio.tlog.note.Note.old,tequio.tlog.note.Note.new a method or a property
+    tequio.plans.actions.old,tequio.plans.actions.new,a=b   … whose argument `a` is called `b` now
     plans:old,plans:new                                 the name of an address
     plans:old /<slug:jurisdiction>/viejo/,plans:new     … and its route, if that changed too
     tequio record old,new                               a command
@@ -20,9 +21,11 @@ from __future__ import annotations
 import csv
 import sys
 from collections.abc import Callable, Mapping, Sequence
+from functools import wraps
 from importlib import import_module
 from importlib.machinery import ModuleSpec, PathFinder
 from importlib.util import find_spec
+from inspect import signature
 from pathlib import Path
 from pkgutil import resolve_name
 from types import ModuleType
@@ -30,7 +33,9 @@ from typing import Any
 
 # What was released, by its old address → its present one.
 with Path(__file__).with_name("moved.csv").open(encoding="utf-8") as _lines:
-    MOVED: Mapping[str, str] = {line["old"]: line["present"] for line in csv.DictReader(_lines)}
+    _TABLE = list(csv.DictReader(_lines))
+MOVED: Mapping[str, str] = {line["old"]: line["present"] for line in _TABLE}
+_ARGUMENTS = {line["old"]: line["argument"].split("=") for line in _TABLE if line["argument"]}
 
 # What was released of a room's steps, and is in the same step of one of its subjects.
 SUBJECTS: Mapping[str, Sequence[str]] = {
@@ -54,9 +59,22 @@ def of(module: str) -> Callable[[str], Any]:
             address = None if name.startswith("_") else _in_a_subject(module, name)
         if address is None:
             raise AttributeError(f"module {module!r} has no attribute {name!r}")
-        return resolve_name(address)
+        return _rename_argument(resolve_name(address), *_ARGUMENTS[old]) if old in _ARGUMENTS else resolve_name(address)
 
     return __getattr__
+
+
+def _rename_argument(function: Callable[..., Any], old: str, present: str) -> Callable[..., Any]:
+    """Return a function that takes one of its arguments by its former name."""
+
+    @wraps(function)
+    def call(*args: Any, **named: Any) -> Any:
+        return function(*args, **{present if name == old else name: value for name, value in named.items()})
+
+    taken = signature(function)
+    before = [one.replace(name=old) if one.name == present else one for one in taken.parameters.values()]
+    call.__signature__ = taken.replace(parameters=before)  # type: ignore[attr-defined]
+    return call
 
 
 def _in_a_subject(module: str, name: str) -> str | None:

@@ -23,6 +23,9 @@ class Item(Publishable):
     def get_absolute_url(self) -> str:
         return self.address("item")
 
+    def get_step_url(self, step: str) -> str:
+        return self.address(f"{step}_item")
+
     def address(self, name: str) -> str:
         """Return one of its pages, by the name of the address."""
         return reverse(f"outreach:{name}", args=[self.jurisdiction.slug, self.NOUN, self.public_id])

@@ -16,21 +16,6 @@ def can_keep_outreach(actor: Actor, jurisdiction: Jurisdiction | int) -> Decisio
     return YES if coordinates(actor, jurisdiction) else no(_("Only the coordination can write this."))
 
 
-def can_change_item(actor: Actor, item: Item) -> Decision:
-    """Change or correct it, unless it was withdrawn."""
-    return item.is_changeable and can_keep_outreach(actor, item.jurisdiction_id)
-
-
 def can_publish_item(actor: Actor, item: Item) -> Decision:
     """Whoever may change it; and the installation, which releases what was scheduled."""
-    return YES if isinstance(actor, System) else can_change_item(actor, item)
-
-
-def can_delete_item(actor: Actor, item: Item) -> Decision:
-    """Delete a draft."""
-    return item.is_deletable and can_change_item(actor, item)
-
-
-def can_withdraw_item(actor: Actor, item: Item) -> Decision:
-    """Take it from its public list."""
-    return item.is_withdrawable and can_change_item(actor, item)
+    return YES if isinstance(actor, System) else item.is_changeable and can_keep_outreach(actor, item.jurisdiction_id)

@@ -49,8 +49,8 @@ urlpatterns = [
     re_path(rf"{_ITEM}/$", views.show_item, _BY_NOUN, name="item"),
     re_path(rf"{_ITEM}\.json$", views.download_item_text, _BY_NOUN, name="item_text"),
     re_path(rf"{_ITEM}/corregir/$", views.change_item, _BY_NOUN, name="change_item"),
-    re_path(rf"{_ITEM}/publicar/$", views.publish_item, _BY_NOUN, name="publish_item"),
-    re_path(rf"{_ITEM}/retirar/$", views.withdraw_item, _BY_NOUN, name="withdraw_item"),
-    re_path(rf"{_ITEM}/eliminar/$", views.delete_item, _BY_NOUN, name="delete_item"),
+    re_path(rf"{_ITEM}/publicar/$", views.PAGES.publish, _BY_NOUN, name="publish_item"),
+    re_path(rf"{_ITEM}/retirar/$", views.PAGES.withdraw, _BY_NOUN, name="withdraw_item"),
+    re_path(rf"{_ITEM}/eliminar/$", views.PAGES.delete, _BY_NOUN, name="delete_item"),
     path(f"<slug:jurisdiction>/{ROUTE}/", views.show_front, name="front"),
 ]

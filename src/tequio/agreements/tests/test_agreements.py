@@ -186,13 +186,13 @@ def test_a_withdrawn_pledge_leaves_the_board_and_its_page_says_why(world: Simple
     pledge = worlds.published(world, AT)
     by: dict[str, Any] = {"actor": world.coordination, "at": AT}
 
-    actions.withdraw_pledge(pledge=pledge, reason="La institución lo pidió.", **by)
+    actions.WORKFLOW.withdraw(item=pledge, reason="La institución lo pidió.", **by)
 
     assert pledge.urn not in read(f"{BOARD[:-1]}.csv")
     assert "La institución lo pidió." in read(pledge.get_absolute_url())
     assert queries.count_pledges(world.jurisdiction)["practices"] == 0
     with pytest.raises(Denied):
-        actions.change_pledge(pledge=pledge, values=worlds.letter(world, AT), reason="Otra vez.", **by)
+        actions.WORKFLOW.change(item=pledge, values=worlds.letter(world, AT), reason="Otra vez.", **by)
 
 
 def test_each_fact_cites_the_text_that_is_served(world: SimpleNamespace) -> None:

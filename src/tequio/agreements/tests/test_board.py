@@ -39,20 +39,20 @@ def test_each_step_has_its_state_and_its_office(world):
 def test_a_draft_changes_in_private_and_each_public_step_is_stated_once(world, by, at, printed):
     pledge = worlds.draft(world, at)
     papers.write_pledge_pdf(
-        actions.change_pledge(pledge=pledge, values=worlds.letter(world, at, topic="Otro"), revision=0, **by)
+        actions.WORKFLOW.change(item=pledge, values=worlds.letter(world, at, topic="Otro"), revision=0, **by)
     )
-    actions.delete_pledge(pledge=clone(pledge), **by)
+    actions.WORKFLOW.delete(item=clone(pledge), **by)
     for _twice in range(2):
-        actions.publish_pledge(pledge=pledge, **by)
+        actions.WORKFLOW.publish(item=pledge, **by)
     actions.report_practice(pledge=pledge, number=2, progress="in-progress", actor=world.liaison, at=at)
     form = PracticeForm({"progress": "in-progress", "url": "https://example.org"}, practice=pledge.practices.last())
     assert form.is_valid()
     actions.report_practice(pledge=pledge, number=2, **form.arguments, actor=world.liaison, at=at + timedelta(1))
-    actions.change_pledge(
-        pledge=pledge, values=worlds.letter(world, at, signed_on=day(-1)), reason="Errata.", revision=1, **by
+    actions.WORKFLOW.change(
+        item=pledge, values=worlds.letter(world, at, signed_on=day(-1)), reason="Errata.", revision=1, **by
     )
     for _twice in range(2):
-        actions.withdraw_pledge(pledge=pledge, reason="Se repite.", **by)
+        actions.WORKFLOW.withdraw(item=pledge, reason="Se repite.", **by)
     text, digest = queries.write_text(Pledge.objects.get())
     assert [json.loads(text)[one] for one in ("institution", "signed_on", "signatory")] == [
         pledge.institution.urn,
@@ -77,7 +77,7 @@ def test_a_letter_may_reach_its_limits_and_one_letter_in_ten_is_a_typing_mistake
     pledge = worlds.draft(world, at, practices=["Directorie", " ", "a" * 250], stated=2)
     key = pledge.practices.first().key
     for titles, keeps in ((["Directorio"], [True]), (["Directorios", "Directorio"], [False, True])):
-        actions.change_pledge(pledge=pledge, values=worlds.letter(world, at, practices=titles), **by)
+        actions.WORKFLOW.change(item=pledge, values=worlds.letter(world, at, practices=titles), **by)
         assert [one.key == key for one in pledge.practices.all()] == keeps
 
 

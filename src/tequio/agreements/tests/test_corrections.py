@@ -49,8 +49,8 @@ def correct(world: SimpleNamespace, **more: Any) -> Pledge:
     """Correct the pledge of the world: it says what it said, unless told otherwise."""
     said = {"practices": [one.title for one in world.pledge.practices.all()]} | more
     values = worlds.letter(world, AT, **said)
-    return actions.change_pledge(
-        pledge=world.pledge, values=values, reason="Así dice la carta.", actor=world.coordination, at=AT
+    return actions.WORKFLOW.change(
+        item=world.pledge, values=values, reason="Así dice la carta.", actor=world.coordination, at=AT
     )
 
 
@@ -114,7 +114,7 @@ def test_a_correction_of_something_public_needs_its_reason(world: SimpleNamespac
     by: dict[str, Any] = {"actor": world.coordination, "at": AT}
 
     with pytest.raises(Refused) as refused:
-        actions.change_pledge(pledge=world.pledge, values=worlds.letter(world, AT), **by)
+        actions.WORKFLOW.change(item=world.pledge, values=worlds.letter(world, AT), **by)
     assert refused.value.field == "reason"
     assert world.pledge.practices.count() == 3
 
@@ -156,9 +156,9 @@ def test_a_second_click_is_answered_as_the_first(world: SimpleNamespace, keeper:
     letter = typed(keeper, address_of(draft, "corregir"))
 
     for verb, sent, said in (
-        ("publicar", {}, "La carta ya es pública."),
+        ("publicar", {}, "Ya lo puede leer cualquier persona."),
         ("corregir", letter | {"topic": "Cultura", "reason": "Así dice la carta."}, "La carta se corrigió."),
-        ("retirar", {"reason": "Se repite."}, "La carta se retiró y su página dice por qué."),
+        ("retirar", {"reason": "Se repite."}, "Se retiró."),
     ):
         before = count_facts(draft)
         for _click in range(2):
@@ -168,12 +168,12 @@ def test_a_second_click_is_answered_as_the_first(world: SimpleNamespace, keeper:
         assert count_facts(draft) == before + 1
 
 
-def test_a_withdrawn_pledge_does_not_come_back(world: SimpleNamespace) -> None:
+def test_a_withdrawn_pledge_does_not_come_back_without_a_reason(world: SimpleNamespace) -> None:
     by: dict[str, Any] = {"actor": world.coordination, "at": AT}
-    actions.withdraw_pledge(pledge=world.pledge, reason="Se repite.", **by)
+    actions.WORKFLOW.withdraw(item=world.pledge, reason="Se repite.", **by)
 
-    with pytest.raises(Denied, match="Esta carta se retiró"):
-        actions.publish_pledge(pledge=world.pledge, **by)
+    with pytest.raises(Denied, match="volver a publicarlo, con un motivo"):
+        actions.WORKFLOW.publish(item=world.pledge, **by)
 
 
 @pytest.mark.slow

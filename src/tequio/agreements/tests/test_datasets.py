@@ -29,7 +29,7 @@ def test_a_dataset_is_linked_to_its_pledge_while_that_stands(client: Client, at:
     link = f'{dataset.get_absolute_url()}" rel="noopener">{dataset.title}</a>'
     assert link in Client().get(pledge.get_absolute_url()).text
     assert pledge.get_absolute_url() in Client().get(dataset.get_absolute_url()).text
-    actions.withdraw_pledge(pledge=pledge, reason="Se repite.", actor=world.coordination, at=at)
+    actions.WORKFLOW.withdraw(item=pledge, reason="Se repite.", actor=world.coordination, at=at)
     assert pledge.get_absolute_url() not in Client().get(dataset.get_absolute_url()).text
 
 

@@ -24,12 +24,12 @@ def letter(world: SimpleNamespace, at: datetime, **more: Any) -> dict[str, Any]:
 def draft(world: SimpleNamespace, at: datetime, **more: Any) -> Pledge:
     """Write down a pledge."""
     values = letter(world, at, **more)
-    return actions.draft_pledge(jurisdiction=world.jurisdiction, values=values, actor=world.coordination, at=at)
+    return actions.WORKFLOW.draft(jurisdiction=world.jurisdiction, values=values, actor=world.coordination, at=at)
 
 
 def published(world: SimpleNamespace, at: datetime, **more: Any) -> Pledge:
     """Write down a pledge and put it on the board."""
-    return actions.publish_pledge(pledge=draft(world, at, **more), actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=draft(world, at, **more), actor=world.coordination, at=at)
 
 
 def read_paper(answer: Any) -> str:

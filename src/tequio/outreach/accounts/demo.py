@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from tequio.outreach.accounts.models import Handle
-from tequio.outreach.actions import draft_item, publish_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.people.models import Institution
 from tequio.plans.models import ActionPlan, Commitment
 
@@ -17,7 +17,7 @@ def tell_handles(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, An
     axis = Commitment.objects.get(plan=plan, title=told["commitment"])
     for network, name in told["handles"].items():
         values = {"institution": body, "network": network, "name": name, "commitment": axis}
-        publish_item(item=draft_item(kind=Handle, jurisdiction=plan.jurisdiction, values=values, **who), **who)
+        WORKFLOW.publish(item=WORKFLOW.draft(kind=Handle, jurisdiction=plan.jurisdiction, values=values, **who), **who)
 
 
 TELLERS = {"handles": tell_handles}

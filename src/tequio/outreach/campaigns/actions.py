@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import Refused, require
-from tequio.outreach.actions import publish_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns import events, policies, queries
 from tequio.outreach.campaigns.models import Bulletin
 from tequio.outreach.policies import can_publish_item
@@ -53,7 +53,7 @@ def release_bulletin(*, bulletin: Bulletin, actor: Actor, at: datetime) -> Bulle
     bulletin.released_on, bulletin.is_scheduled = place.day_of(at), False
     bulletin.save()
     audit(events.BulletinReleased(tenant=place.urn, subject=bulletin.urn), actor=actor, at=at)
-    return publish_item(item=bulletin, actor=actor, at=at) if bulletin.is_for_everybody else bulletin
+    return WORKFLOW.publish(item=bulletin, actor=actor, at=at) if bulletin.is_for_everybody else bulletin
 
 
 def _check_campaign(bulletin: Bulletin) -> None:

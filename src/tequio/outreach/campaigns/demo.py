@@ -7,7 +7,7 @@ from datetime import timedelta
 from typing import Any
 
 from tequio.gatherings.actions import draft_gathering, report_gathering
-from tequio.outreach.actions import draft_item, publish_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns import actions
 from tequio.outreach.campaigns.imports import read_copies, read_portals
 from tequio.outreach.campaigns.models import Bulletin, Campaign, Handout, Launch
@@ -20,7 +20,7 @@ Told = Mapping[str, Any]
 def tell_campaign(plan: ActionPlan, told: Told, who: Told) -> None:
     """Publish a strategy."""
     commitment = Commitment.objects.filter(plan=plan).order_by("pk")[told["commitment"] - 1]
-    publish_item(item=_draft_told(Campaign, plan, {**told, "commitment": commitment}, who), **who)
+    WORKFLOW.publish(item=_draft_told(Campaign, plan, {**told, "commitment": commitment}, who), **who)
 
 
 def tell_bulletin(plan: ActionPlan, told: Told, who: Told) -> None:
@@ -43,20 +43,22 @@ def tell_launch(plan: ActionPlan, told: Told, who: Told) -> None:
         **who,
     )
     said = {**told, "gathering": met, "portals": read_portals("\n".join(told["portals"]))}
-    publish_item(item=_draft_told(Launch, plan, said, who), **who)
+    WORKFLOW.publish(item=_draft_told(Launch, plan, said, who), **who)
     tell_handout(plan, told["handout"] | {"gathering": met}, who)
 
 
 def tell_handout(plan: ActionPlan, told: Told, who: Told) -> None:
     """Publish who got how many copies."""
-    publish_item(item=_draft_told(Handout, plan, {**told, "rows": read_copies("\n".join(told["rows"]))}, who), **who)
+    WORKFLOW.publish(
+        item=_draft_told(Handout, plan, {**told, "rows": read_copies("\n".join(told["rows"]))}, who), **who
+    )
 
 
 def _draft_told(kind: type[Item], plan: ActionPlan, told: Told, who: Told) -> Any:
     place = plan.jurisdiction
     on = place.day_of(who["at"]) + timedelta(told.get("in_days", 0))
     values = {"on": on, "campaign": Campaign.objects.filter(jurisdiction=place).last(), **told}
-    return draft_item(kind=kind, jurisdiction=place, values=values, **who)
+    return WORKFLOW.draft(kind=kind, jurisdiction=place, values=values, **who)
 
 
 TELLERS = {"campaign": tell_campaign, "bulletin": tell_bulletin, "launch": tell_launch, "handout": tell_handout}

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from tequio.outreach.actions import draft_item, publish_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.coverage.models import Outing
 from tequio.plans.models import ActionPlan
 
@@ -14,7 +14,7 @@ def tell_outings(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, An
     """Publish a visit to each of some areas, on its day."""
     for area, on in told["areas"].items():
         values = {"title": told["title"], "area": area, "on": on}
-        publish_item(item=draft_item(kind=Outing, jurisdiction=plan.jurisdiction, values=values, **who), **who)
+        WORKFLOW.publish(item=WORKFLOW.draft(kind=Outing, jurisdiction=plan.jurisdiction, values=values, **who), **who)
 
 
 TELLERS = {"outings": tell_outings}

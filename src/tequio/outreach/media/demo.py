@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from tequio.outreach.actions import draft_item, publish_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.media.models import Appearance
 from tequio.plans.models import ActionPlan, Commitment
 
@@ -14,7 +14,7 @@ def tell_appearance(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str,
     """List an appearance of that day."""
     place, axis = plan.jurisdiction, Commitment.objects.get(plan=plan, title=told["commitment"])
     values = {**told, "commitment": axis, "appeared_on": place.day_of(who["at"])}
-    publish_item(item=draft_item(kind=Appearance, jurisdiction=place, values=values, **who), **who)
+    WORKFLOW.publish(item=WORKFLOW.draft(kind=Appearance, jurisdiction=place, values=values, **who), **who)
 
 
 TELLERS = {"appearance": tell_appearance}

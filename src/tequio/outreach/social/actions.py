@@ -12,18 +12,17 @@ from django.utils.translation import gettext as _
 
 from tequio.kit import when
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
 from tequio.outreach import events, policies
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.social import document, queries, vocab
 from tequio.outreach.social.imports.cells import mask_people
 from tequio.outreach.social.merging import find_period
 from tequio.outreach.social.models import SocialReport, SocialSource
 from tequio.outreach.social.words import read_amount
 from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
+from tequio.record.actions import audit
 
 Sources = Sequence[tuple[str, vocab.Reading]]  # the name of each file, and what it says
 
@@ -48,7 +47,7 @@ def import_report(
 def add_sources(*, report: SocialReport, sources: Sources, reason: str = "", actor: Actor, at: datetime) -> None:
     """Add files to a report. One that says the same as another is there already."""
     report = report.lock_row()
-    require(policies.can_change_item(actor, report))
+    require(WORKFLOW.can_change(actor, report))
     _keep_sources(report, sources)
     _save_report(report, reason, actor, at)
 
@@ -57,7 +56,7 @@ def add_sources(*, report: SocialReport, sources: Sources, reason: str = "", act
 def remove_source(*, report: SocialReport, id: str, reason: str = "", actor: Actor, at: datetime) -> None:
     """Take a file out of a report, unless it is the last one."""
     report = report.lock_row()
-    require(policies.can_change_item(actor, report))
+    require(WORKFLOW.can_change(actor, report))
     SocialSource.objects.filter(report=report, key=id).delete()
     if not report.sources.exists():
         raise Refused(None, _("It is the only source of this report: add the right one first."))
@@ -70,7 +69,7 @@ def choose_period(
 ) -> None:
     """Say which days count; without any, those of its files."""
     report = report.lock_row()
-    require(policies.can_change_item(actor, report))
+    require(WORKFLOW.can_change(actor, report))
     report.edits[vocab.PERIOD] = list(map(str, period))
     _save_report(report, reason, actor, at)
 
@@ -79,7 +78,7 @@ def choose_period(
 def correct_figure(*, report: SocialReport, id: str, value: str, reason: str = "", actor: Actor, at: datetime) -> None:
     """Put a typed number, or none, in the place of a figure. The number that was read undoes that."""
     report = report.lock_row()
-    require(policies.can_change_item(actor, report))
+    require(WORKFLOW.can_change(actor, report))
     read = _require_row(queries.list_read(queries.work_report(report)), id)["figure"]
     try:
         amount, margin = read_amount(value, read.metric) if value else ("", "")
@@ -95,7 +94,7 @@ def correct_post(
 ) -> None:
     """Correct the day or the words of a post. Without words, nothing leads to it either."""
     report = report.lock_row()
-    require(policies.can_change_item(actor, report))
+    require(WORKFLOW.can_change(actor, report))
     _require_row(report.posts, id)
     report.edits[id] = {"day": str(day or ""), "text": mask_people(text)} | ({} if text else {"url": ""})
     _save_report(report, reason, actor, at)
@@ -105,7 +104,7 @@ def correct_post(
 def answer_doubt(*, report: SocialReport, id: str, answer: str, reason: str = "", actor: Actor, at: datetime) -> None:
     """Explain a doubt, which stays beside its answer. Without words it is open again."""
     report = report.lock_row()
-    require(policies.can_change_item(actor, report))
+    require(WORKFLOW.can_change(actor, report))
     _require_row(report.doubts, id)
     report.edits[id] = tidy(answer)
     _save_report(report, reason, actor, at)
@@ -151,13 +150,8 @@ def _save_report(report: SocialReport, reason: str, actor: Actor, at: datetime) 
         raise Refused("starts_on", _("No figure of these sources falls within the period."))
     for name in ("figures", "posts", "sums", "doubts"):
         setattr(report, name, worked[name])
-    is_news = report.is_public and report.public_data != before
-    if is_news:
-        report.reason = take_reason(reason)
-    report.save()
-    named: dict[str, Any] = {"tenant": report.jurisdiction.urn, "subject": report.urn}
-    if is_news:
-        text, why = report.write_text()[1], hash_text(report.reason)
-        record(events.ItemCorrected(**named, kind=report.kind, text=text, why=why), actor=actor, at=at)
+    if report.public_data != before:
+        WORKFLOW.save_revision(report, reason, None, actor, at)
     else:
-        audit(events.ItemDrafted(**named, after={"item": str(report)}), actor=actor, at=at)
+        report.save()
+        audit(WORKFLOW.build_event(events.ItemDrafted, report), actor=actor, at=at)

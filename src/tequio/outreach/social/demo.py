@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from tequio.outreach.actions import publish_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.social import actions
 from tequio.outreach.social.imports.opening import read_sources
 from tequio.plans.models import ActionPlan
@@ -18,7 +18,7 @@ def tell_social_report(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[s
     for doubt in report.doubts:
         if answer := told["answers"].get(doubt["code"]):
             actions.answer_doubt(report=report, id=doubt["id"], answer=answer, **who)
-    publish_item(item=report, **who)
+    WORKFLOW.publish(item=report, **who)
 
 
 TELLERS = {"social_report": tell_social_report}

@@ -14,6 +14,7 @@ from django.views.decorators.http import require_safe
 
 from tequio.kit.policy import require
 from tequio.outreach import policies
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.lists import Shelf
 from tequio.outreach.queries import find_item
 from tequio.outreach.social import actions, exports, forms, queries
@@ -156,5 +157,5 @@ def _pick_row(rows: Sequence[queries.Told], id: str) -> queries.Told:
 
 def _find_own_report(request: Request, public_id: str) -> SocialReport:
     report: SocialReport = find_item(request, SocialReport, public_id)
-    require(policies.can_change_item(request.actor, report))
+    require(WORKFLOW.can_change(request.actor, report))
     return report

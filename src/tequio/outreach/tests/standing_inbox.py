@@ -8,7 +8,7 @@ from types import SimpleNamespace
 from typing import Any
 
 from tequio.outreach.accounts.models import Handle
-from tequio.outreach.actions import draft_item, publish_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.inbox import actions
 from tequio.outreach.inbox.models import Message, ReplyTally
 from tequio.outreach.inbox.vocab import Arrival, Fate
@@ -20,9 +20,9 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     who: dict[str, Any] = {"actor": world.coordination, "at": at}
     by = {"jurisdiction": world.jurisdiction, **who}
     values = {"name": "x.com/cultura_ejemplo", "institution": world.institutions.culture, "commitment": world.lab}
-    world.official_account = publish_item(item=draft_item(kind=Handle, values=values, **by), **who)
+    world.official_account = WORKFLOW.publish(item=WORKFLOW.draft(kind=Handle, values=values, **by), **who)
     values = {"title": "Abren datos", "outlet": "Diario de Prueba", "appeared_on": at.date(), "commitment": world.lab}
-    world.appearance = publish_item(item=draft_item(kind=Appearance, values=values, **by), **who)
+    world.appearance = WORKFLOW.publish(item=WORKFLOW.draft(kind=Appearance, values=values, **by), **who)
     actions.arrange_inbox(team=[world.liaison.office], answer_days=3, **by)
     asked = Arrival("x", at - timedelta(hours=2), "¿Dónde está la guía?", "Vecina de Prueba", line=2)
     actions.enter_messages(arrivals=[asked, replace(asked, text="¿Hay talleres?", reply="Sí.", answered_at=at)], **by)

@@ -14,7 +14,7 @@ from django.urls import reverse
 from tequio.kit.policy import Held, Refused
 from tequio.outreach.accounts.models import Handle
 from tequio.outreach.accounts.words import read_handle
-from tequio.outreach.actions import draft_item, publish_item, withdraw_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.demo import TELLERS
 from tequio.outreach.inbox.models import Message, ReplyTally
 from tequio.outreach.media.models import Appearance
@@ -123,7 +123,7 @@ def test_an_indicator_is_offered_each_appearance_of_its_period_once(db: None, at
         return render_to_string("tracking/_counted.html", {"counted": counted})
 
     assert "Apariciones en medios: 2\n" in offer()
-    withdraw_item(item=Appearance.objects.earliest("pk"), reason="Otro tema.", **who)
+    WORKFLOW.withdraw(item=Appearance.objects.earliest("pk"), reason="Otro tema.", **who)
     assert "Apariciones en medios: 1\n" in offer()
 
 
@@ -132,15 +132,15 @@ def test_a_headline_is_not_repeated_during_an_electoral_period_without_a_sign_of
     period(world, at, at.date(), at.date())
     who = {"actor": world.coordination, "at": at}
     values = {"title": "El mejor gobierno", "outlet": "Diario", "appeared_on": at.date()}
-    item = draft_item(kind=Appearance, jurisdiction=world.jurisdiction, values=values, **who)
+    item = WORKFLOW.draft(kind=Appearance, jurisdiction=world.jurisdiction, values=values, **who)
 
     with pytest.raises(Held) as held:
-        publish_item(item=item, **who)
+        WORKFLOW.publish(item=item, **who)
     held.value.note()
 
     assert not Appearance.objects.get().is_public
     assert sign(world, item.urn, at)
-    assert publish_item(item=item, **who).is_public
+    assert WORKFLOW.publish(item=item, **who).is_public
 
 
 @pytest.mark.slow

@@ -11,7 +11,7 @@ from django.core import mail
 
 from tequio.kit import clock, finding
 from tequio.kit.actor import SYSTEM
-from tequio.outreach.actions import change_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns import actions, forms, imports, queries, reactions, slots, tasks, views
 from tequio.outreach.campaigns.lists import judge_bulletins
 from tequio.outreach.campaigns.models import Bulletin, Campaign, Handout, Launch
@@ -52,7 +52,7 @@ def test_only_what_is_scheduled_leaves_by_itself_and_only_what_is_for_everybody_
     with denied("went out already"):
         actions.schedule_bulletin(bulletin=post, **world.by)
     with refused("already gone out", "audience"):
-        change_item(item=post, values={"channel": "networks"}, **world.by)
+        WORKFLOW.change(item=post, values={"channel": "networks"}, **world.by)
     early = draft(world, Bulletin, at, campaign=draft(world, Campaign, at))
     with refused("is not published"):
         actions.schedule_bulletin(bulletin=early, **world.by)

@@ -16,7 +16,7 @@ from icalendar import Calendar
 from tequio.gatherings.tests import worlds as gatherings
 from tequio.kit import clock
 from tequio.kit.policy import Held, Refused
-from tequio.outreach.actions import change_item, delete_item, publish_item, withdraw_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns import actions, imports, queries, slots
 from tequio.outreach.campaigns.models import Bulletin, Campaign, Handout, Launch
 from tequio.outreach.campaigns.tasks import mail_poster, release_due_bulletins
@@ -61,7 +61,7 @@ def test_a_post_is_private_until_its_day_begins_in_its_place(world: Any) -> None
     assert not any(post.title in browse().get(one).text for one in pages)
     assert len(Calendar.from_ical(browse(world.coordination).get(pages[2]).text).walk("VEVENT")) == 2
     with pytest.raises(Refused):
-        publish_item(item=post, **world.by)
+        WORKFLOW.publish(item=post, **world.by)
     with pytest.raises(Refused):
         actions.release_bulletin(bulletin=post, **world.by)
     assert run_job(midnight) == {post.title}
@@ -77,7 +77,7 @@ def test_a_period_holds_what_is_public_and_the_calendar_says_so_beforehand(world
     schedule(world, title="En julio", on=date(2024, 7, 1))
     for one in (signed, reworded):
         electoral.sign(world, one.urn, AT)
-    change_item(item=reworded, values={"text": "Somos los mejores."}, **world.by)
+    WORKFLOW.change(item=reworded, values={"text": "Somos los mejores."}, **world.by)
 
     assert browse(world.coordination).get(f"{CALENDAR}/").text.count("Retenida por la veda") == 2
     assert run_job(MARCH) == {"Firmada", "Interna"}
@@ -89,7 +89,7 @@ def test_a_period_holds_what_is_public_and_the_calendar_says_so_beforehand(world
         actions.release_bulletin(bulletin=held, **by)
     for values in ({"text": "Vota."}, {"on": date(2024, 7, 1)}, {"channel": "internal"}):
         with pytest.raises(Refused):
-            change_item(item=signed, values=values, reason="Mejor.", **by)
+            WORKFLOW.change(item=signed, values=values, reason="Mejor.", **by)
 
 
 def test_what_missed_its_day_waits_on_the_desk_for_a_person(world: Any) -> None:
@@ -103,7 +103,7 @@ def test_what_missed_its_day_waits_on_the_desk_for_a_person(world: Any) -> None:
 
 def test_nothing_leaves_of_a_strategy_that_was_withdrawn(world: Any) -> None:
     schedule(world)
-    withdraw_item(item=world.campaign, reason="Cambió el plan.", **world.by)
+    WORKFLOW.withdraw(item=world.campaign, reason="Cambió el plan.", **world.by)
 
     assert run_job(MARCH) == set()
 
@@ -118,11 +118,11 @@ def test_the_coordination_posts_what_nobody_else_does(world: Any) -> None:
 @pytest.mark.postgres
 def test_a_mail_that_waited_carries_no_words_that_were_corrected_withdrawn_or_are_stale(world: Any) -> None:
     post = actions.release_bulletin(bulletin=draft(world, Bulletin, AT), **world.by)
-    change_item(item=post, values={"text": "Palabras nuevas."}, reason="Errata.", **world.by)
+    WORKFLOW.change(item=post, values={"text": "Palabras nuevas."}, reason="Errata.", **world.by)
     mail_poster.call(post.pk, "hoy@nl.example")
     with clock.frozen(MARCH):
         mail_poster.call(post.pk, "tarde@nl.example")
-    withdraw_item(item=post, reason="Sobra.", **world.by)
+    WORKFLOW.withdraw(item=post, reason="Sobra.", **world.by)
     mail_poster.call(post.pk, "retirada@nl.example")
 
     assert [(one.to, "Palabras nuevas." in one.body) for one in mail.outbox] == [(["hoy@nl.example"], True)]
@@ -133,7 +133,7 @@ def test_no_draft_is_named_in_public_or_lost_with_another(world: Any) -> None:
     with pytest.raises(Refused):
         published(world, Handout, AT, campaign=private)
     with pytest.raises(Refused):
-        delete_item(item=private, **world.by)
+        WORKFLOW.delete(item=private, **world.by)
     with pytest.raises(Refused):
         draft(world, Launch, AT, gathering=gatherings.session(world, AT))
 
@@ -141,7 +141,7 @@ def test_no_draft_is_named_in_public_or_lost_with_another(world: Any) -> None:
 def test_a_correction_needs_its_reason_and_the_newest_revision(world: Any) -> None:
     for more in ({}, {"reason": "Errata.", "revision": 7}):
         with pytest.raises(Refused):
-            change_item(item=world.campaign, values={"title": "Otra"}, **more, **world.by)
+            WORKFLOW.change(item=world.campaign, values={"title": "Otra"}, **more, **world.by)
 
 
 @pytest.mark.slow

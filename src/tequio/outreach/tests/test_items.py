@@ -10,11 +10,11 @@ from django.db.models import Q
 from tequio.gatherings.models import Gathering
 from tequio.kit import clock
 from tequio.kit.canonical import hash_text
-from tequio.outreach import policies, queries
+from tequio.outreach import queries
 from tequio.outreach.accounts.models import Handle
 from tequio.outreach.accounts.queries import list_handles
 from tequio.outreach.accounts.words import read_handle
-from tequio.outreach.actions import change_item, delete_item, draft_item, publish_item, withdraw_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns.models import Bulletin, Campaign, Handout
 from tequio.outreach.coverage.lists import COVERAGE
 from tequio.outreach.coverage.models import Outing
@@ -40,42 +40,42 @@ def world(db, at):
 def test_a_draft_that_was_deleted_cannot_be_published(world, at):
     item, before = draft(world, Outing, at), feed().count()
     with denied("It is a draft"):
-        withdraw_item(item=item, reason="Sobra.", **world.by)
-    manage(world, delete_item, item=item)
+        WORKFLOW.withdraw(item=item, reason="Sobra.", **world.by)
+    manage(world, WORKFLOW.delete, item=item)
     with refused("removed it meanwhile"):
-        publish_item(item=item, **world.by)
+        WORKFLOW.publish(item=item, **world.by)
     assert (Outing.objects.count(), feed().count()) == (0, before)
-    assert traces(item, "outreach.item-deleted") == [{"item": item.title}]
+    assert traces(item, "outreach.item-deleted") == [{"title": item.title}]
 
 
 def test_each_step_is_kept_and_told_once(world, at):
     item = manage(
         world,
-        draft_item,
+        WORKFLOW.draft,
         kind=Outing,
         jurisdiction=world.jurisdiction,
         values={"title": "Uno", "on": at.date(), "area": "MINA"},
     )
-    manage(world, change_item, item=item, values={"title": "Dos"})
-    assert traces(item, "outreach.item-drafted") == [{"item": "Uno"}, {"item": "Dos"}]
+    manage(world, WORKFLOW.change, item=item, values={"title": "Dos"})
+    assert traces(item, "outreach.item-drafted") == [{"title": "Uno"}, {"title": "Dos"}]
     assert list(queries.resolve_items([item.urn, world.campaign.urn])) == [world.campaign.urn]
     assert [
         queries.items_for(one, world.jurisdiction, Outing).count() for one in (world.coordination, world.liaison)
     ] == [1, 0]
     assert list(queries.items_for(world.coordination, world.jurisdiction, Campaign)) == [world.campaign]
-    assert not policies.can_change_item(world.elsewhere.coordination, item)
+    assert not WORKFLOW.can_change(world.elsewhere.coordination, item)
     for _twice in range(2):
-        item = manage(world, publish_item, item=item)
+        item = manage(world, WORKFLOW.publish, item=item)
     assert facts("outreach.item-published")[2:] == [{"kind": "outing", "text": item.write_text()[1]}]
     for _twice in range(2):
-        item = change_item(item=item, values={"title": "Tres"}, reason="Errata.", **world.by)
+        item = WORKFLOW.change(item=item, values={"title": "Tres"}, reason="Errata.", **world.by)
     assert read_columns(item, "title area revision reason") == ("Tres", "Mina", 2, "Errata.")
     assert facts("outreach.item-corrected") == [
         {"kind": "outing", "text": item.write_text()[1], "why": hash_text("Errata.")}
     ]
     with denied("It cannot be deleted: it has been public"):
-        delete_item(item=item, **world.by)
-    manage(world, withdraw_item, item=item, reason="Sobra.")
+        WORKFLOW.delete(item=item, **world.by)
+    manage(world, WORKFLOW.withdraw, item=item, reason="Sobra.")
     assert (read_columns(item, "state reason"), queries.published_items(Outing).count()) == (("withdrawn", "Sobra."), 0)
     assert facts("outreach.item-withdrawn") == [{"kind": "outing", "why": hash_text("Sobra.")}]
     column, post = link_columns(Bulletin, "campaign")[0], Bulletin(campaign=world.campaign)
@@ -86,7 +86,7 @@ def test_each_step_is_kept_and_told_once(world, at):
 
 def test_an_account_is_listed_once_for_each_place_network_and_axis(world):
     def add(where=world, **more):
-        return draft_item(
+        return WORKFLOW.draft(
             kind=Handle,
             values={"name": "datos", "network": "x", "institution": where.institutions.culture} | more,
             **where.here,
@@ -115,7 +115,7 @@ def test_an_appearance_is_known_by_its_words_or_its_link_within_its_day_and_axis
 
     def add(where=world, **more):
         said = {"title": "Datos", "outlet": "Diario", "appeared_on": today, "link": "https://example.org/1"}
-        return alter(draft_item(kind=Appearance, values=said | more, **where.here), state="published")
+        return alter(WORKFLOW.draft(kind=Appearance, values=said | more, **where.here), state="published")
 
     alter(add(), state="withdrawn")
     add(world.elsewhere)

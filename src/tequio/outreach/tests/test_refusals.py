@@ -15,7 +15,7 @@ from django.urls import reverse
 from django.utils import translation
 
 from tequio.kit import clock
-from tequio.outreach.actions import draft_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns.imports import read_copies
 from tequio.outreach.campaigns.models import Bulletin, Campaign
 from tequio.outreach.inbox import actions as inbox
@@ -45,7 +45,7 @@ def world(db: None, at: datetime) -> Iterator[Any]:
 def test_a_bulletin_or_an_appearance_has_a_day_that_can_be(world: Any, at: datetime) -> None:
     with refused("Check the year", "on"):
         draft(world, Bulletin, at, campaign=draft(world, Campaign, at), on=date.max)
-    note = partial(draft_item, kind=Appearance, jurisdiction=world.jurisdiction, **world.by)
+    note = partial(WORKFLOW.draft, kind=Appearance, jurisdiction=world.jurisdiction, **world.by)
     said = {"title": "Abren datos", "outlet": "Diario de Prueba", "appeared_on": at.date()}
     with refused("in the future", "appeared_on"):
         note(values=said | {"appeared_on": at.date() + timedelta(days=1)})

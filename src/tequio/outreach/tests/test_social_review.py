@@ -13,7 +13,7 @@ import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from tequio.kit.policy import Denied, Held, Refused
-from tequio.outreach.actions import delete_item, publish_item, withdraw_item
+from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.social import actions, demo, exports, queries
 from tequio.outreach.social.models import SocialReport, SocialSource
 from tequio.outreach.tests import worlds_social as worlds
@@ -58,7 +58,7 @@ def test_page_file_and_interface_tell_the_same_and_name_nobody(world: Any) -> No
 
 
 def test_the_annex_quotes_its_source_tells_what_it_withholds_and_names_nobody(world: Any, at: datetime) -> None:
-    report = publish_item(item=worlds.draft(world, at), **world.by)
+    report = WORKFLOW.publish(item=worlds.draft(world, at), **world.by)
     annex = str(exports.print_report({"public_id": report.public_id}))
 
     for words in ("Retuits: 1,490", "(“Alcance potencial”)", "antes, 19", "107 + 1 = 108", "grupos muy pequeños"):
@@ -68,7 +68,7 @@ def test_the_annex_quotes_its_source_tells_what_it_withholds_and_names_nobody(wo
 
 
 def test_a_public_correction_has_its_reason_and_can_be_undone(world: Any, at: datetime) -> None:
-    report = publish_item(item=worlds.draft(world, at), **world.by)
+    report = WORKFLOW.publish(item=worlds.draft(world, at), **world.by)
     how = {"report": report, "id": worlds.ORGANIC, **world.by}
     for wrong in ({"value": "61.870"}, {"value": "3,5", "reason": "Errata."}):
         with pytest.raises(Refused):
@@ -123,7 +123,7 @@ def test_files_are_added_once_and_taken_out_again(world: Any) -> None:
     assert "60 veces" in keeper.post(f"{url}{first.key}/", follow=True).text
     assert "única fuente" in keeper.post(f"{url}{second.key}/").text
     assert SocialSource.objects.count() == 1
-    delete_item(item=report, **world.by)
+    WORKFLOW.delete(item=report, **world.by)
     assert not SocialSource.objects.exists()
 
 
@@ -150,22 +150,22 @@ def test_in_an_electoral_period_figures_go_out_and_posts_wait_for_a_sign_off(wor
     bare, report = worlds.draft(world, at), worlds.draft(world, at)
     for post in bare.posts:
         actions.correct_post(report=bare, id=post["id"], day=None, text="", **world.by)
-    assert publish_item(item=bare, **world.by).is_public
+    assert WORKFLOW.publish(item=bare, **world.by).is_public
 
     with pytest.raises(Held) as held:
-        publish_item(item=report, **world.by)
+        WORKFLOW.publish(item=report, **world.by)
     assert browse().get(report.get_absolute_url()).status_code == 404
     held.value.note()
     worlds_electoral.sign(world, report.urn, at)
-    how = {"report": publish_item(item=report, **world.by), "reason": "Errata.", **world.by}
+    how = {"report": WORKFLOW.publish(item=report, **world.by), "reason": "Errata.", **world.by}
     actions.correct_figure(id=worlds.ORGANIC, value="61870", **how)
     with pytest.raises(Held):
         actions.correct_post(id=report.posts[0]["id"], day=None, text="Lo logramos todo.", **how)
 
 
 def test_a_withdrawn_report_says_why_and_changes_no_more(world: Any, at: datetime) -> None:
-    report = publish_item(item=worlds.draft(world, at), **world.by)
-    withdraw_item(item=report, reason="Era de otra cuenta.", **world.by)
+    report = WORKFLOW.publish(item=worlds.draft(world, at), **world.by)
+    WORKFLOW.withdraw(item=report, reason="Era de otra cuenta.", **world.by)
     page = browse().get(report.get_absolute_url()).text
     assert ("Era de otra cuenta." in page, "61,961" in page) == (True, False)
     assert browse().get(report.get_absolute_url() + "cifras-de-redes.csv").status_code == 404

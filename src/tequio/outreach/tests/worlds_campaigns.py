@@ -23,11 +23,11 @@ SAID: dict[type[Item], dict[str, Any]] = {
 def draft(world: SimpleNamespace, kind: type[Item], at: datetime, **more: Any) -> Any:
     """Write down an item of today, under the world's `campaign`."""
     values = {"on": at.date(), "campaign": getattr(world, "campaign", None)} | SAID[kind] | more
-    return actions.draft_item(
+    return actions.WORKFLOW.draft(
         kind=kind, jurisdiction=world.jurisdiction, values=values, actor=world.coordination, at=at
     )
 
 
 def published(world: SimpleNamespace, kind: type[Item], at: datetime, **more: Any) -> Any:
     """Write down an item and publish it."""
-    return actions.publish_item(item=draft(world, kind, at, **more), actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=draft(world, kind, at, **more), actor=world.coordination, at=at)

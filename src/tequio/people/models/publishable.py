@@ -1,6 +1,6 @@
-"""What a place writes in private, publishes, corrects with a reason and withdraws (decision 0038).
+"""What a place writes in private, publishes, corrects with a reason and withdraws (decision 0054).
 
-These steps save nothing. An action locks the row, asks its policy, takes a step, saves, and states its fact.
+These steps save nothing: `people.actions.Workflow` takes them.
 """
 
 from __future__ import annotations
@@ -11,6 +11,7 @@ from typing import Any, ClassVar, Self
 from django.core.exceptions import ValidationError
 from django.db import models
 from django.db.models import ProtectedError, Q, QuerySet
+from django.urls import reverse
 from django.utils.translation import gettext as _
 
 from tequio.kit import ids
@@ -37,6 +38,8 @@ class Publishable(models.Model):
     """A thing that is private until published. What its fields cannot say together is Refused by its `clean()`."""
 
     NOUN: ClassVar[str]  # in its address
+    ROUTE: ClassVar[str]  # the names of the addresses that publish, change, withdraw and delete it: "room:{}_noun"
+    PUBLISHED: ClassVar[str] = Publicity.PUBLISHED  # its `state` once it is public
     TOLD: ClassVar[tuple[str, ...]]  # the fields of its form, and of its public text
     RELATED: ClassVar[tuple[str, ...]] = ()  # what is read with it
     PROMOTES: ClassVar[bool] = False  # if so, it is described to the electoral guard; else it only informs
@@ -69,7 +72,11 @@ class Publishable(models.Model):
 
     @property
     def stands(self) -> bool:
-        return self.state == Publicity.PUBLISHED
+        return self.state == self.PUBLISHED
+
+    @property
+    def is_withdrawn(self) -> bool:
+        return self.state == Publicity.WITHDRAWN
 
     @property
     def public_data(self) -> dict[str, Any]:
@@ -84,7 +91,7 @@ class Publishable(models.Model):
 
     @property
     def is_changeable(self) -> Decision:
-        return no(_("This was withdrawn: write it again.")) if self.state == Publicity.WITHDRAWN else YES
+        return no(_("This was withdrawn: write it again.")) if self.is_withdrawn else YES
 
     @property
     def is_deletable(self) -> Decision:
@@ -93,6 +100,10 @@ class Publishable(models.Model):
     @property
     def is_withdrawable(self) -> Decision:
         return YES if self.is_public else no(_("It is a draft: delete it instead."))
+
+    def get_step_url(self, step: str) -> str:
+        """Return the address at which it is published, changed, withdrawn or deleted."""
+        return reverse(self.ROUTE.format(step), args=[self.jurisdiction.slug, self.public_id])
 
     def write_text(self) -> tuple[str, str]:
         """Return its public text as canonical JSON, and the SHA-256 that its facts cite."""

@@ -1,0 +1,132 @@
+"""The pages and buttons that publish, withdraw and delete a thing, of whichever kind (decision 0054)."""
+
+from __future__ import annotations
+
+from collections.abc import Callable
+from dataclasses import dataclass, field
+from functools import partial
+from typing import Any
+
+from django.contrib import messages
+from django.contrib.auth.decorators import login_required
+from django.http import HttpResponse
+from django.shortcuts import redirect
+from django.utils.decorators import method_decorator
+from django.utils.translation import gettext as _
+
+from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
+from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.ways import Link
+
+
+@dataclass
+class Buttons:
+    """What `components/publication_buttons.html` offers: an address for each step, and why one is missing."""
+
+    urls: dict[str, str] = field(default_factory=dict)
+    obstacles: dict[str, str] = field(default_factory=dict)
+    is_asked: bool = False  # publishing has a page that asks first
+
+    def __bool__(self) -> bool:
+        return bool(self.urls)
+
+    def hide_publishing(self) -> None:
+        """Leave out the button that publishes: the page has a way of its own."""
+        self.urls.pop("publish", None)
+        self.obstacles.pop("publish", None)
+        self.is_asked = False
+
+
+@dataclass(frozen=True)
+class WorkflowPages:
+    """The views of one `people.actions.Workflow`.
+
+    Both functions take the request and the arguments of its address. `find` returns the thing, or raises Http404;
+    `find_list` returns where one goes once it is deleted.
+    """
+
+    workflow: Any
+    find: Callable[..., Any]
+    find_list: Callable[..., str]
+
+    def offer(self, request: Any, item: Any) -> Buttons:
+        """Return the steps that the reader can take now, and no other."""
+        flow, buttons = self.workflow, Buttons()
+        steps = ("restore",) if item.is_withdrawn else ("change", "withdraw")
+        for step in steps if item.is_public else ("publish", "change", "delete"):
+            if not getattr(flow, f"can_{step}")(request.actor, item):
+                continue
+            if step in {"publish", "restore", "delete"} and (obstacle := flow.find_obstacle(item, step, now())):
+                buttons.obstacles[step] = obstacle
+            else:
+                buttons.urls[step] = item.get_step_url("publish" if step == "restore" else step)
+        buttons.is_asked = "publish" in buttons.urls and bool(self._warn(item, "publish"))
+        return buttons
+
+    @method_decorator(login_required)
+    def publish(self, request: Any, *args: Any, **keys: Any) -> HttpResponse:
+        """Publish a draft; or again, with a reason, what was withdrawn."""
+        item = self.find(request, *args, **keys)
+        if item.is_withdrawn:
+            return self._restore(request, item)
+        require(self.workflow.can_request(request.actor, item, "publish"))
+        if request.method != "POST" and not item.is_public:
+            return self._ask(request, item, "publish", RefusableForm(None), _("Publish “%(name)s”?"), _("Publish"))
+        if request.method == "POST":
+            with showing_refusals(request):
+                self.workflow.publish(item=item, actor=request.actor, at=now())
+                messages.success(request, _("Everybody can read it now."))
+        return redirect(item)
+
+    @method_decorator(login_required)
+    def withdraw(self, request: Any, *args: Any, **keys: Any) -> HttpResponse:
+        """Withdraw a thing, after saying what follows."""
+        item, flow = self.find(request, *args, **keys), self.workflow
+        require(flow.can_request(request.actor, item, "withdraw"))
+        if item.is_withdrawn and request.method != "POST":
+            return redirect(item)
+        form = (WithdrawalForm if flow.asks_reason(request.actor, item) else RefusableForm)(posted(request))
+        lede = _("It leaves the public lists. Its page stays, and says that it was withdrawn.")
+        lede += " " + (_("You can publish it again later.") if flow.is_restorable else _("This cannot be undone."))
+        told = {"lede": lede, "is_danger": True, "done": _("It was withdrawn.")}
+        return self._ask(request, item, "withdraw", form, _("Withdraw “%(name)s”?"), _("Withdraw"), **told)
+
+    @method_decorator(login_required)
+    def delete(self, request: Any, *args: Any, **keys: Any) -> HttpResponse:
+        """Delete a draft, after naming what goes with it."""
+        item = self.find(request, *args, **keys)
+        require(self.workflow.can_delete(request.actor, item))
+        if obstacle := self.workflow.find_obstacle(item, "delete", now()):
+            messages.error(request, obstacle)
+            return redirect(item)
+        delete, goes = partial(self.workflow.delete, item=item), self.workflow.list_warnings(item, "delete")
+        listed = self.find_list(request, *args, **keys)
+        return ask_to_delete(request, delete, name=item, goes=goes, back=link_to(item), then=listed)
+
+    def _restore(self, request: Any, item: Any) -> HttpResponse:
+        require(self.workflow.can_restore(request.actor, item))
+        lede = _("It returns as it was. The public record keeps that it was withdrawn.")
+        form, told = WithdrawalForm(posted(request)), {"lede": lede, "done": _("Everybody can read it now.")}
+        return self._ask(request, item, "restore", form, _("Publish “%(name)s” again?"), _("Publish again"), **told)
+
+    def _ask(
+        self, request: Any, item: Any, step: str, form: RefusableForm, question: str, button: str, **more: Any
+    ) -> HttpResponse:
+        action, warnings = partial(getattr(self.workflow, step), item=item), self._warn(item, step)
+        title = question % {"name": item}
+        return answer_form(
+            request, form, action, title=title, button=button, warnings=warnings, back=link_to(item), **more
+        )
+
+    def _warn(self, item: Any, step: str) -> list[Link]:
+        said = list(self.workflow.list_warnings(item, step))
+        if step == "publish" and not self.workflow.withdrawn:
+            said.append(_("Once it is public, it cannot be withdrawn."))
+        return [Link(one, "") for one in said]
+
+
+def link_to(item: Any) -> Link:
+    """Return the way back to the page of a thing."""
+    return Link(item, item.get_absolute_url())
