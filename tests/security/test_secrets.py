@@ -61,6 +61,7 @@ def test_a_page_behind_a_secret_is_kept_by_nobody_and_told_to_nobody(world: Simp
         reverse("people:organisation_link", args=[place, world.organisation_token]),
         reverse("people:answer_message", args=[place, world.relay_token]),
         reverse("gatherings:ticket", args=[place, world.ticket_token]),
+        reverse("gatherings:correct_own", args=[place, world.ticket_token]),
         reverse("gatherings:register_invited", args=[place, world.workshop_seated.public_id, world.invitee_token]),
         reverse("training:decline_invitation", args=[place, world.workshop_seated.public_id, world.invitee_token]),
         reverse("training:own_certificate", args=[place, world.attestation_token]),

@@ -53,6 +53,8 @@ panels: Slot[[Gathering, Actor, datetime], Panel | None] = Slot("gatherings.pane
 panel_sets: Slot[[Gathering, Actor, datetime], Sequence[Panel]] = Slot("gatherings.panel_sets")
 # The counts of a report as the door knows them, by sector and sex, without small numbers.
 door_counts: Slot[[Gathering], Mapping[str, Mapping[str, int]]] = Slot("gatherings.door_counts")
+# How many on its list look like another one.
+door_doubles: Slot[[Gathering], int] = Slot("gatherings.door_doubles")
 # The expressions of `registers_until` and `is_full`, given the way from a row to its gathering: filled by registration.
 places_left: Slot[[str], Mapping[str, Any]] = Slot("gatherings.places_left")
 # How many people got word of a gathering by mail, and are told when it changes: filled by whoever wrote to them.

@@ -42,6 +42,26 @@ class RegistrationCancelled(Trace):
     registration: str
 
 
+class RegistrationCorrected(Trace):
+    """What a registration says was corrected, by its owner or by whoever keeps the list."""
+
+    name = "gatherings.registration-corrected"
+    sentence = _("A registration for an event was corrected.")
+
+    registration: str
+
+
+class DoublesJudged(Trace):
+    """Two registrations that look alike were joined into the first, or are of two people."""
+
+    name = "gatherings.doubles-judged"
+    sentence = _("%(actor)s said whether two registrations are of one person.")
+
+    registration: str
+    other: str
+    is_joined: bool
+
+
 class ArrivalNoted(Trace):
     """Somebody was checked in at the door, or that was undone."""
 

@@ -5,10 +5,13 @@ from __future__ import annotations
 from typing import Any
 
 from django import forms
+from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.registration import queries
+from tequio.gatherings.registration.models import Registration, Seating
+from tequio.gatherings.registration.queries.doubles import find_alike
 from tequio.gatherings.registration.vocab import (
     CODE_LENGTH,
     KEEP_DAYS,
@@ -84,6 +87,76 @@ class WalkInForm(ValuesForm):
             )
         self.profile = profile_fields(gathering.jurisdiction)
         self.fields.update(self.profile)
+
+
+class DoorForm(WalkInForm):
+    """A walk-in, unless the list has them already: `alike` are those who are called much the same."""
+
+    def __init__(self, data: Any, *, seating: Seating) -> None:
+        super().__init__(data, gathering=seating.gathering)
+        self.alike = find_alike(seating.gathering, data["name"][:LONGEST_NAME]) if data and data.get("name") else []
+
+    def clean(self) -> dict[str, Any]:
+        """Ask before somebody is written down again."""
+        if self.alike:
+            question = _("The list has a name like this already: %(names)s.")
+            names = "; ".join(one.name for one in self.alike)
+            self.ask_first(question % {"names": names}, gettext("It is somebody else: add them"))
+        return self.cleaned_data
+
+
+class CorrectionForm(WalkInForm):
+    """What a registration says. Its profile is shown to nobody: it is only replaced."""
+
+    email = forms.EmailField(label=_("Email"), max_length=254, widget=forms.EmailInput({"autocomplete": "off"}))
+    needs = forms.CharField(
+        label=_("Support that is needed"), max_length=LONGEST_NEEDS, widget=list_box(2), required=False
+    )
+
+    def __init__(self, data: Any, *, person: Registration, has_link: bool = False) -> None:
+        super().__init__(data, gathering=person.seating.gathering)
+        self.initial = {
+            name: getattr(person, name) for name in ("name", "email", "needs", "other_institution", "table")
+        }
+        self.initial["institution"] = person.institution.current.public_id if person.institution else ""
+        self.fields["email"].required = has_link
+        self.fields["sector"].help_text = _(
+            "From here on nothing is shown of what was said. Leave it all empty to keep it, or fill it all in anew."
+        )
+        if has_link and person.was_seen:
+            self.fields["name"].help_text = _(
+                "After the event you can mend the spelling once. For more, ask the organisers."
+            )
+            self.fields.pop("table", None)
+        if person.seating.gathering.is_reported:
+            self.fields = {name: self.fields[name] for name in ("name", "email")}
+
+
+class DoublesForm(RefusableForm):
+    """Whether two registrations are of one person, and which of them is written well."""
+
+    def __init__(self, data: Any, *, one: Registration, other: Registration) -> None:
+        super().__init__(data)
+        self.pair = one, other
+        same = _("One person. Keep this: %(who)s")
+        choices = [(each.public_id, same % {"who": _describe_briefly(each)}) for each in self.pair]
+        self.fields["right"] = forms.ChoiceField(
+            label=_("Are they one person or two?"),
+            choices=[*choices, ("two", _("Two people: join nothing"))],
+            widget=forms.RadioSelect,
+        )
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """Those of `join_doubles`; of two people, those of `tell_apart`."""
+        said = self.cleaned_data["right"]
+        one, other = sorted(self.pair, key=lambda each: each.public_id != said)
+        return {"one": one, "other": other} if said == "two" else {"right": one, "wrong": other}
+
+
+def _describe_briefly(person: Registration) -> str:
+    came = gettext("Checked in") if person.was_seen else ""
+    return " · ".join(filter(None, [person.name, person.email, person.institution_name, person.spoken_code, came]))
 
 
 class PersonForm(WalkInForm, TrappedForm):

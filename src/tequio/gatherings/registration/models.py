@@ -77,6 +77,12 @@ class Registration(Profile):
     institution = models.ForeignKey(Institution, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
     # One that the directory lacks, as it was typed. It is erased with the name.
     other_institution = models.CharField(max_length=LONGEST_INSTITUTION, blank=True)
+    # With spaces between: the codes of the doubles that were joined to it, which the door still takes…
+    joined_codes = models.TextField(blank=True)
+    # …and the ids of those who look like it, and are somebody else.
+    namesakes = models.TextField(blank=True)
+    # Whether they mended their own name after they came: that is done once.
+    is_respelt = models.BooleanField(default=False)
 
     class Meta:
         ordering = ["pk"]

@@ -47,6 +47,11 @@ def can_cancel_registration(actor: Actor, seating: Seating, *, has_link: bool) -
     return YES if has_link else can_keep_list(actor, seating)
 
 
+def can_correct_registration(actor: Actor, seating: Seating, *, has_link: bool) -> Decision:
+    """Correct what it says: the same people."""
+    return can_cancel_registration(actor, seating, has_link=has_link)
+
+
 def can_keep_list(actor: Actor, seating: Seating) -> Decision:
     """Read who registered: whoever manages gatherings."""
     return can_manage_gatherings(actor, seating.gathering.jurisdiction_id)

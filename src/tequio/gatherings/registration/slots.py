@@ -14,6 +14,7 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import Panel
 from tequio.gatherings.registration import exports, policies, queries, tasks
 from tequio.gatherings.registration.models import Seating
+from tequio.gatherings.registration.queries.doubles import count_doubles
 from tequio.gatherings.registration.vocab import Standing
 from tequio.gatherings.tables import queries as tables
 from tequio.gatherings.vocab import State
@@ -30,6 +31,7 @@ def fill() -> None:
     """Speak in the slots below."""
     gatherings.panels.add(invite_to_register)
     gatherings.door_counts.add(queries.count_for_report)
+    gatherings.door_doubles.add(count_doubles)
     gatherings.audiences.add(queries.count_reachable)
     tables.arrivals.add(queries.count_arrivals)
     jobs.timetables.add(tasks.timetable)

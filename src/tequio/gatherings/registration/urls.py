@@ -12,6 +12,9 @@ _PERSON = rf"{_ONE}/llegada/(?P<person_id>{PUBLIC_ID})"
 
 urlpatterns: list[URLPattern] = [
     path("<slug:jurisdiction>/encuentros/mi-inscripcion/<str:token>/", visitors.show_ticket, name="ticket"),
+    path(
+        "<slug:jurisdiction>/encuentros/mi-inscripcion/<str:token>/corregir/", visitors.correct_own, name="correct_own"
+    ),
     re_path(rf"{_ONE}/inscripcion/$", visitors.register, name="register"),
     re_path(rf"{_ONE}/inscripcion/(?P<token>[-.\w]+)/$", visitors.register_invited, name="register_invited"),
     re_path(rf"{_ONE}/calendario\.ics$", visitors.download_calendar, name="calendar"),
@@ -26,4 +29,6 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_PERSON}/$", door.check_in, name="check_in"),
     re_path(rf"{_PERSON}/deshacer/$", door.undo_check_in, name="undo_check_in"),
     re_path(rf"{_PERSON}/quitar/$", door.remove_person, name="remove_person"),
+    re_path(rf"{_PERSON}/corregir/$", door.correct_person, name="correct_person"),
+    re_path(rf"{_PERSON}/unir/(?P<other_id>{PUBLIC_ID})/$", door.judge_doubles, name="judge_doubles"),
 ]

@@ -22,6 +22,7 @@ MOST_MAILS_PER_DAY = 10  # to one address
 LONGEST_NAME, LONGEST_NEEDS = 120, 500
 CODE_LENGTH = 6
 PER_PAGE = 50
+DOUBLES, MOST_DOUBLES = "repetidos", 3  # the word in the address of the door; how many are named beside one person
 LONGEST_INSTITUTION = 200
 REMIND_DAYS, MOST_REMIND_DAYS = 1, 30  # before the gathering: the default, and the limit
 REMIND_HOUR = 9  # of the place: no reminder leaves earlier in the day

@@ -32,5 +32,6 @@ def _build_forums(world: SimpleNamespace, at: datetime) -> None:
     world.work_table_draft = add_table(gathering=met, values={"theme": "Sin publicar"}, actor=world.coordination, at=at)
     seating = worlds_forum.offer(world, met, at)
     world.registered, world.ticket_token = worlds_forum.register(seating, at, 1, table=world.work_table, needs="Rampa")
+    world.registered_twice, _token = worlds_forum.register(seating, at, 1, name="Vesina 1")
     world.forum_past = worlds_forum.forum(world, at, days=-1, title="Foro de ayer")
     worlds_forum.offer(world, world.forum_past, at)

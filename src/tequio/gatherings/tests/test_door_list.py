@@ -143,7 +143,7 @@ def test_only_those_who_came_to_this_gathering_are_counted(world: Any, at: datet
         assert offer_counts(met) == {"media": {"unsaid": 12}}
     assert offer_counts(put(met, state="reported")) == {}
     came(1, sex="men")
-    turnout = [[count for _label, count in side] for _title, side in door._describe_door(seating, [])["turnout"]]
+    turnout = [[count for _label, count in side] for _title, side in door._describe_door(seating, [], {})["turnout"]]
     assert turnout == [[7, 5, 1], [13], []]
 
 

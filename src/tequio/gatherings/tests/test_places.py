@@ -15,7 +15,7 @@ from tequio.gatherings.events import GatheringCancelled, GatheringCorrected
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.reactions import REACTIONS
 from tequio.gatherings.registration import actions, exports, forms, policies, queries, slots, tasks
-from tequio.gatherings.registration.actions import _letters, places
+from tequio.gatherings.registration.actions import _letters, _listing, places
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.tests.worlds_forum import enlist, forum, offer, register
 from tequio.kit import clock
@@ -33,6 +33,7 @@ def mails(monkeypatch: pytest.MonkeyPatch) -> list[tuple[int, str]]:
     """Who is to be written to, and of what."""
     asked: list[tuple[int, str]] = []
     monkeypatch.setattr(places, "send_standing", SimpleNamespace(enqueue=lambda *said: asked.append(said)))
+    monkeypatch.setattr(_listing, "send_standing", places.send_standing)
     return asked
 
 

@@ -147,6 +147,7 @@ def _answer_report(request: Request, found: Gathering, host: queries.Host | None
             return redirect(found)
     people = _count_people(found, offered)
     shown: dict[str, Any] = dict(zip(_PARTS, tables, strict=False), tables=tables, people=people, offered=offered)
+    shown["doubles"] = sum(queries.door_doubles.ask(found)) if offered else 0
     return page(request, "gatherings/report.html", gathering=found, form=form, **shown)
 
 

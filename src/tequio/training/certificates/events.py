@@ -47,6 +47,13 @@ class CertificateRevoked(Fact):
     ground: str
 
 
+class HolderFollowed(Trace):
+    """The certificates of somebody followed their registration, which was corrected or joined."""
+
+    name = "training.holder-followed"
+    sentence = _("A certificate followed the correction of a registration.")
+
+
 class HoldersErased(Trace):
     """Some certificates lost their names and codes."""
 

@@ -17,6 +17,6 @@ def can_revoke_certificate(actor: Actor, certificate: Certificate) -> Decision:
 
 
 def can_correct_certificate(actor: Actor, certificate: Certificate) -> Decision:
-    """Correct its name. Never its holder, who could so hand it to somebody else."""
+    """Correct its name. Its holder only mends the spelling, by their registration: else they could hand it on."""
     allowed = can_revoke_certificate(actor, certificate)
     return no(_("The names were erased already.")) if allowed and not certificate.name else allowed

@@ -28,6 +28,9 @@ def fill() -> None:
         lambda seating, news, at: actions.tell_invitees(seating=seating, news=news, actor=SYSTEM, at=at)
     )
     registration.newcomers.add(_match_invitee)
+    registration.joiners.add(
+        lambda kept, gone, actor, at: actions.follow_join(kept=kept, gone=gone, actor=actor, at=at)
+    )
     registration.erasers.add(_erase_cancelled)
     registration.list_erasers.add(_erase_everybody)
 

@@ -12,6 +12,8 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from tequio.gatherings.models import Gathering
+from tequio.gatherings.registration.models import Registration
+from tequio.gatherings.registration.policies import can_keep_list
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit
@@ -97,6 +99,21 @@ def move_person(*, workshop: Workshop, person: str, to: str, actor: Actor, at: d
     Seat.objects.bulk_create(Seat(registration=one, team=there) for one, there in moves.items() if there)
     trace = events.PersonMoved(**name_workshop(workshop), registration=person)
     audit(trace, actor=actor, at=at)
+
+
+@transaction.atomic
+def join_seats(*, kept: Registration, gone: Registration, actor: Actor, at: datetime) -> None:
+    """Free the seat of a double, or hand it to the registration to which it is joined if that has none."""
+    require(can_keep_list(actor, kept.seating))
+    if (seat := Seat.objects.filter(registration=gone).first()) is None:
+        return
+    about = name_workshop(seat.team.workshop)
+    if Seat.objects.filter(registration=kept).exists():
+        seat.delete()
+    else:
+        seat.registration = kept
+        seat.save()
+    audit(events.PersonMoved(**about, registration=kept.public_id), actor=actor, at=at)
 
 
 def _lock_room(workshop: Workshop) -> Room:

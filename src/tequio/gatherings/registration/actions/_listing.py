@@ -3,26 +3,36 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from datetime import datetime
 from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.actions._writing import lock_gathering
 from tequio.gatherings.registration import queries
+from tequio.gatherings.registration.actions._letters import send_standing
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import (
     CODE_LENGTH,
     LONGEST_INSTITUTION,
     LONGEST_NAME,
     LONGEST_NEEDS,
+    MOST_OF_ADDRESS,
     MOST_REGISTRATIONS,
+    Standing,
 )
 from tequio.gatherings.tables.models import Table
 from tequio.gatherings.tables.queries import tables_of
+from tequio.gatherings.vocab import State
 from tequio.kit import ids
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold, tidy
 from tequio.people.queries import institution_called, read_profile
+
+# What is erased of a person.
+NOBODY = dict.fromkeys(
+    ("name", "plain_name", "email", "language", "needs", "code", "other_institution", "joined_codes", "namesakes"), ""
+)
 
 
 def lock_seating(seating: Seating) -> Seating:
@@ -38,22 +48,29 @@ def lock_registration(registration: Registration) -> Registration:
     return found
 
 
-def describe_person(seating: Seating, values: Mapping[str, Any]) -> Registration:
-    """Return a registration that is not saved yet, with a code of its own."""
+def read_person(seating: Seating, values: Mapping[str, Any]) -> Registration:
+    """Return what somebody says of themselves, as a registration that is not saved."""
     name, needs = " ".join(tidy(values.get("name", "")).split()), tidy(values.get("needs", ""))
     if not name:
         raise Refused("name", _("Write something here."))
     for field, text, most in (("name", name, LONGEST_NAME), ("needs", needs, LONGEST_NEEDS)):
         if len(text) > most:
             raise Refused(field, _("Shorten this to %(most)s characters.") % {"most": most})
+    table = take_table(seating, values.get("table"))
+    said = {"name": name, "plain_name": fold(name), "needs": needs, **read_profile(values)}
+    person = Registration(seating=seating, table=table, **said)
+    _take_institution(person, values)
+    return person
+
+
+def describe_person(seating: Seating, values: Mapping[str, Any]) -> Registration:
+    """Return a registration that is not saved yet, with a code of its own."""
+    person = read_person(seating, values)
     if seating.registrations.count() >= MOST_REGISTRATIONS:
         raise Refused(None, _("The list is full, and so is the waiting list."))
     while seating.registrations.filter(code=(code := ids.public_id()[:CODE_LENGTH])).exists():
         continue
-    table = take_table(seating, values.get("table"))
-    said = {"name": name, "plain_name": fold(name), "needs": needs, **read_profile(values)}
-    person = Registration(seating=seating, code=code, table=table, **said)
-    _take_institution(person, values)
+    person.code = code
     return person
 
 
@@ -81,3 +98,31 @@ def take_table(seating: Seating, table: Table | None) -> Table | None:
 def name_gathering(seating: Seating) -> dict[str, Any]:
     """Return what every event of a registration is about."""
     return {"tenant": seating.gathering.jurisdiction.urn, "subject": seating.gathering.urn}
+
+
+def check_address(sharing: int) -> None:
+    """Raise Refused if an address that so many others have cannot take one more person."""
+    if sharing >= MOST_OF_ADDRESS:
+        said = _("One email address can register up to %(most)s people. Use another.")
+        raise Refused("email", said % {"most": MOST_OF_ADDRESS})
+
+
+def count_free(seating: Seating) -> int:
+    """Count the places that nobody has."""
+    return max(0, seating.places - seating.registrations.filter(standing=Standing.PLACED).count())
+
+
+def move_up(seating: Seating, at: datetime) -> None:
+    """Give the free places to the first who wait, and tell them."""
+    for key in give_places(seating, at):
+        send_standing.enqueue(key, "moved-up")
+
+
+def give_places(seating: Seating, at: datetime) -> list[int]:
+    """Give the free places while the gathering is still to come; return the keys of who got one."""
+    gathering = seating.gathering
+    if gathering.state != State.ANNOUNCED or gathering.on < gathering.jurisdiction.day_of(at):
+        return []
+    first = list(queries.waiting_list(seating).values_list("pk", flat=True)[: count_free(seating)])
+    seating.registrations.filter(pk__in=first).update(standing=Standing.PLACED)
+    return first

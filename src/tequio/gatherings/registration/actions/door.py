@@ -77,7 +77,7 @@ def take_notes(*, seating: Seating, notes: Sequence[Mapping[str, Any]], actor: A
     """
     seating = lock_seating(seating)
     require(policies.can_send_notes(actor, seating, at))
-    people = {one.code: one for one in seating.registrations.filter(code__in={note["code"] for note in notes})}
+    people = queries.find_coded(seating, {note["code"] for note in notes})
     for note in notes:
         if note.get("name") and note["code"] not in people and note["code"] not in seating.walked_in:
             people[note["code"]] = _write_down(seating, note, at)

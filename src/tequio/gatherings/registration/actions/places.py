@@ -14,21 +14,24 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.registration import events, policies, queries
 from tequio.gatherings.registration.actions._letters import send_standing, write_link
 from tequio.gatherings.registration.actions._listing import (
+    NOBODY,
+    check_address,
+    count_free,
     describe_person,
+    give_places,
     lock_registration,
     lock_seating,
+    move_up,
     name_gathering,
 )
 from tequio.gatherings.registration.models import Registration, RegistrationLink, Seating
 from tequio.gatherings.registration.vocab import (
     KEEP_DAYS,
     MOST_KEEP_DAYS,
-    MOST_OF_ADDRESS,
     MOST_REGISTRATIONS,
     MOST_REMIND_DAYS,
     Standing,
 )
-from tequio.gatherings.vocab import State
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.suppression import LEAST
@@ -37,7 +40,6 @@ from tequio.people.queries import read_profile
 from tequio.record.actions import audit, record
 
 _BETWEEN = _("Write a number from %(least)s to %(most)s.")
-_NOBODY = dict.fromkeys(("name", "plain_name", "email", "language", "needs", "code", "other_institution"), "")
 
 
 @transaction.atomic
@@ -72,7 +74,7 @@ def offer_registration(
     _check_terms(seating, places, closes_on, keep_days, at)
     seating.places, seating.closes_on, seating.keep_days = places, closes_on, keep_days
     seating.save()
-    _move_up(seating, at)
+    move_up(seating, at)
     terms = events.RegistrationOffered(
         **name_gathering(seating), places=places, closes_on=closes_on, keep_days=keep_days
     )
@@ -99,12 +101,9 @@ def register_person(
     if person.plain_name in sharing:
         send_standing.enqueue(sharing[person.plain_name], "registered")
         return None
-    if len(sharing) >= MOST_OF_ADDRESS:
-        raise Refused(
-            "email", _("One email address can register up to %(most)s people. Use another.") % {"most": MOST_OF_ADDRESS}
-        )
-    _move_up(seating, at)
-    person.standing = Standing.PLACED if _count_free(seating) else Standing.WAITING
+    check_address(len(sharing))
+    move_up(seating, at)
+    person.standing = Standing.PLACED if count_free(seating) else Standing.WAITING
     person.save()
     queries.newcomers.ask(person, invitation, at)
     send_standing.enqueue(person.pk, "registered")
@@ -125,10 +124,10 @@ def cancel_registration(*, registration: Registration, has_link: bool = False, a
     queries.erasers.ask(seating.registrations.filter(pk=person.pk))
     if person.has_arrived and (has_link or not policies.can_check_in(actor, seating, at)):
         person.links.all().delete()
-        seating.registrations.filter(pk=person.pk).update(**_NOBODY)
+        seating.registrations.filter(pk=person.pk).update(**NOBODY)
     else:
         person.delete()
-        _move_up(seating, at)
+        move_up(seating, at)
     audit(events.RegistrationCancelled(**name_gathering(seating), registration=person.public_id), actor=actor, at=at)
 
 
@@ -140,7 +139,7 @@ def tell_of_change(*, seating: Seating, news: str = "changed", actor: Actor, at:
     """
     seating = lock_seating(seating)
     require(policies.can_keep_list(actor, seating))
-    _give_places(seating, at)
+    give_places(seating, at)
     queries.heralds.ask(seating, news, at)
     for key in list(seating.registrations.exclude(email="").values_list("pk", flat=True)):
         send_standing.enqueue(key, news)
@@ -169,7 +168,7 @@ def erase_names(*, seating: Seating, actor: Actor, at: datetime) -> None:
     queries.list_erasers.ask(seating, at)
     queries.erasers.ask(seating.registrations.all())
     RegistrationLink.objects.filter(registration__seating=seating).delete()
-    seating.registrations.update(**_NOBODY)
+    seating.registrations.update(**NOBODY)
     seating.registrations.filter(has_arrived=False).update(table=None, institution=None, **read_profile({}))
     seating.erased_at = at
     seating.save(update_fields=["erased_at"])
@@ -196,23 +195,3 @@ def _check_terms(seating: Seating, places: int, closes_on: date, keep_days: int,
     if counts["listed"] and keep_days > seating.keep_days:
         told = _("People registered knowing that their data is kept for %(n)s days: you can only shorten it.")
         raise Refused("keep_days", told % {"n": seating.keep_days})
-
-
-def _count_free(seating: Seating) -> int:
-    return max(0, seating.places - seating.registrations.filter(standing=Standing.PLACED).count())
-
-
-def _move_up(seating: Seating, at: datetime) -> None:
-    """Give the free places to the first who wait, and tell them."""
-    for key in _give_places(seating, at):
-        send_standing.enqueue(key, "moved-up")
-
-
-def _give_places(seating: Seating, at: datetime) -> list[int]:
-    """Give the free places while the gathering is still to come; return the keys of who got one."""
-    gathering = seating.gathering
-    if gathering.state != State.ANNOUNCED or gathering.on < gathering.jurisdiction.day_of(at):
-        return []
-    first = list(queries.waiting_list(seating).values_list("pk", flat=True)[: _count_free(seating)])
-    seating.registrations.filter(pk__in=first).update(standing=Standing.PLACED)
-    return first

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from functools import partial
 from typing import Any
 from urllib.parse import urlencode
@@ -14,13 +14,15 @@ from django.core.paginator import Page, Paginator
 from django.http import Http404, HttpResponse, JsonResponse
 from django.middleware.csrf import get_token
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from tequio.gatherings.queries import find_gathering
 from tequio.gatherings.registration import actions, exports, forms, policies, queries
 from tequio.gatherings.registration.models import Registration, Seating
-from tequio.gatherings.registration.vocab import PER_PAGE
+from tequio.gatherings.registration.queries.doubles import Listed, find_alike, find_doubles
+from tequio.gatherings.registration.vocab import DOUBLES, LONGEST_NAME, PER_PAGE
 from tequio.gatherings.tables.queries import tables_of
 from tequio.gatherings.vocab import State
 from tequio.kit import clock
@@ -33,6 +35,8 @@ from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import keep_private, page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
+
+_JUDGE = "gatherings:judge_doubles"
 
 
 @login_required
@@ -59,15 +63,16 @@ def offer_registration(request: Request, public_id: str) -> HttpResponse:
 def show_door(request: Request, public_id: str) -> HttpResponse:
     """List who registered, to find them by name or code and check them in."""
     seating, text, narrowed = _find_seating(request, public_id), request.GET.get("q", ""), request.GET.get("ver", "")
-    people = Paginator(queries.search_list(seating, text, narrowed), PER_PAGE).get_page(request.GET.get("page"))
+    doubles = find_doubles(seating.gathering)
+    people = _turn_list(request, seating, doubles)
     answer = page(
         request,
         "gatherings/registration/door.html",
         status=200,
-        **_describe_door(seating, people),
+        **_describe_door(seating, people, doubles),
         text=text,
         is_next=not text or all(one.has_arrived for one in people),  # nobody in sight waits to be checked in
-        narrowed=narrowed if narrowed in queries.NARROWED else "",
+        narrowed=narrowed if narrowed in (*queries.NARROWED, DOUBLES) else "",
         may_carry=policies.can_carry_list(request.actor, seating),
         may_send=policies.can_send_notes(request.actor, seating, clock.now()),
         may_check_in=policies.can_check_in(request.actor, seating, clock.now()),
@@ -136,19 +141,61 @@ def admit_walk_in(request: Request, public_id: str) -> HttpResponse:
     """Write down somebody who came without registering."""
     seating = _find_seating(request, public_id)
     require(policies.can_check_in(request.actor, seating, clock.now()))
-    is_full = queries.count_list(seating)["arrived"] >= seating.places
-    return answer_form(
+    form = forms.DoorForm(posted(request), seating=seating)
+    answer = answer_form(
         request,
-        forms.WalkInForm(posted(request), gathering=seating.gathering),
+        form,
         partial(actions.admit_walk_in, seating=seating),
         title=_("Somebody came without registering"),
         lede=_("Tell them that their name is not published, and that the rest is optional and only counted."),
-        warnings=[Link(_("As many people have arrived as there are places."), "")] if is_full else [],
+        warnings=_warn_of_walk_in(seating, form.alike),
         button=_("Check in"),
         back=_link_door(seating),
         done=_("The arrival was noted."),
         then=_show_person,
     )
+    return keep_private(answer)
+
+
+@login_required
+def correct_person(request: Request, public_id: str, person_id: str) -> HttpResponse:
+    """Correct what a registration says."""
+    person = _find_person(request, public_id, person_id)
+    alike = [one for one in find_alike(person.seating.gathering, person.name) if one.public_id != person_id]
+    here, join = [request.jurisdiction.slug, public_id, person_id], _("Is it the same person as %(name)s?")
+    answer = answer_form(
+        request,
+        forms.CorrectionForm(posted(request), person=person),
+        partial(actions.correct_registration, registration=person),
+        title=_("Correct the registration"),
+        lede=_("Place, code and arrival stay, and a certificate follows the name. To join two, give them one name."),
+        links=[Link(join % {"name": one.name}, reverse(_JUDGE, args=[*here, one.public_id])) for one in alike],
+        back=_link_door(person.seating),
+        done=_("It was saved."),
+        then=lambda _none: _show_person(person),
+        names_people=True,
+    )
+    return keep_private(answer)
+
+
+@login_required
+def judge_doubles(request: Request, public_id: str, person_id: str, other_id: str) -> HttpResponse:
+    """Ask whether two registrations are of one person, and join them."""
+    one = _find_person(request, public_id, person_id)
+    other = get_object_or_404(one.seating.registrations.exclude(name="").exclude(pk=one.pk), public_id=other_id)
+    answer = answer_form(
+        request,
+        forms.DoublesForm(posted(request), one=one, other=other),
+        actions.tell_apart if request.POST.get("right") == "two" else actions.join_doubles,
+        title=_("Is this person on the list twice?"),
+        lede=_("Joined, they are one registration: it keeps the arrival, the better place and both codes."),
+        warnings=[Link(said, "") for said in _warn_of_join(one, other) if said],
+        back=_link_door(one.seating),
+        done=_("It was saved."),
+        then=_show_person,
+        names_people=True,
+    )
+    return keep_private(answer)
 
 
 @login_required
@@ -177,7 +224,8 @@ def remove_person(request: Request, public_id: str, person_id: str) -> HttpRespo
 def print_list(request: Request, public_id: str) -> HttpResponse:
     """Show the whole list for paper. It lies at the door, so it has neither addresses nor needs."""
     seating = _find_seating(request, public_id)
-    shown = {"gathering": seating.gathering, "seating": seating, "people": queries.search_list(seating)}
+    people, doubles = queries.search_list(seating), find_doubles(seating.gathering)
+    shown = {"gathering": seating.gathering, "seating": seating, "people": people, "doubles": doubles}
     return keep_private(page(request, "gatherings/registration/list.html", status=200, **shown))
 
 
@@ -210,7 +258,39 @@ def erase_names(request: Request, public_id: str) -> HttpResponse:
     )
 
 
-def _describe_door(seating: Seating, people: Page[Registration]) -> dict[str, Any]:
+def _turn_list(request: Request, seating: Seating, doubles: Collection[str]) -> Page[Registration]:
+    """Return the people who were asked for; where nobody is called so, those who are called much the same."""
+    text, narrowed = request.GET.get("q", ""), request.GET.get("ver", "")
+    found = queries.search_list(seating, text, narrowed)
+    if narrowed == DOUBLES:
+        found = found.filter(public_id__in=list(doubles))
+    if text and not narrowed and not found.exists():
+        alike = find_alike(seating.gathering, text[:LONGEST_NAME])
+        found = queries.search_list(seating).filter(public_id__in=[one.public_id for one in alike])
+    return Paginator(found, PER_PAGE).get_page(request.GET.get("page"))
+
+
+def _warn_of_walk_in(seating: Seating, alike: Iterable[Listed]) -> list[Link]:
+    came, listed = _("%(name)s was checked in already"), _("%(name)s is on the list: check them in there")
+    url = _link_door(seating).url
+    found = [Link((came if one.has_arrived else listed) % {"name": one.name}, f"{url}?q={one.code}") for one in alike]
+    is_full = queries.count_list(seating)["arrived"] >= seating.places
+    return found + ([Link(_("As many people have arrived as there are places."), "")] if is_full else [])
+
+
+def _warn_of_join(one: Registration, other: Registration) -> Iterator[str]:
+    yield _("A join cannot be undone.")
+    if one.email and other.email and one.email != other.email:
+        yield _("Only the email address that you keep stays. The links that went to the other stop working.")
+    if one.has_arrived and other.has_arrived and one.seating.gathering.is_reported:
+        yield _("The published counts do not change by themselves.")
+    elif one.has_arrived and other.has_arrived:
+        came = queries.count_list(one.seating)["arrived"]
+        yield _("Both were checked in: attendance goes from %(old)s to %(new)s.") % {"old": came, "new": came - 1}
+    yield from queries.join_warnings.ask(one, other)
+
+
+def _describe_door(seating: Seating, people: Page[Registration], doubles: Mapping[str, list[Listed]]) -> dict[str, Any]:
     gathering, seats = seating.gathering, queries.find_seats(seating)
     came = queries.count_attendance(gathering)
     bodies = Counter({one.name: count for one, count in came.institutions.items()}) + came.others
@@ -225,7 +305,9 @@ def _describe_door(seating: Seating, people: Page[Registration]) -> dict[str, An
         "counts": queries.count_list(seating),
         "people": people,
         "late": queries.list_noted_late(gathering),
-        "seated": [(one, seats.get(one.pk)) for one in people],
+        "joined_late": queries.count_joined_late(gathering),
+        "doubles": len(doubles),
+        "seated": [(one, seats.get(one.pk), doubles.get(one.public_id)) for one in people],
         "tables": list(tables_of(gathering)),
         "turnout": [(title, _list_counts(counts, labels)) for title, counts, labels in sides if counts],
     }

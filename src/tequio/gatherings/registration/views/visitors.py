@@ -2,17 +2,21 @@
 
 from __future__ import annotations
 
+from functools import partial
+from typing import Any
+
 import segno
 from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
+from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.gatherings.queries import find_gathering
 from tequio.gatherings.registration import actions, exports, policies, queries
-from tequio.gatherings.registration.forms import PersonForm
+from tequio.gatherings.registration.forms import CorrectionForm, PersonForm
 from tequio.gatherings.registration.models import Registration, Seating
 from tequio.gatherings.registration.vocab import MOST_MAILS_PER_DAY, MOST_PER_HOUR
 from tequio.kit import clock
@@ -24,7 +28,8 @@ from tequio.web import rate
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import keep_private, page
-from tequio.web.views.forms import keep_for_later
+from tequio.web.views.forms import answer_form, keep_for_later
+from tequio.web.ways import Link
 
 _REGISTER = "gatherings/registration/register.html"
 
@@ -78,6 +83,27 @@ def show_ticket(request: Request, token: str) -> HttpResponse:
         url = gathering.get_absolute_url()
         return keep_private(redirect(url) if leads_on(url) else redirect("portal:place", request.jurisdiction.slug))
     return _answer_ticket(request, person)
+
+
+def correct_own(request: Request, token: str) -> HttpResponse:
+    """Let whoever has the private link correct what their registration says."""
+    if (person := queries.registration_by_token(token, request.jurisdiction)) is None:
+        return show_ticket(request, token)
+    form, slug = CorrectionForm(posted(request), person=person, has_link=True), request.jurisdiction.slug
+    shown: dict[str, Any] = {"title": _("Correct my details"), "names_people": True}
+    shown["back"] = Link(_("Your registration"), reverse("gatherings:ticket", args=[slug, token]))
+    if form.is_valid() and (seconds := _find_wait(request, form.cleaned_data["email"])):
+        return keep_private(keep_for_later(request, form, "web/form.html", seconds=seconds, **shown))
+    answer = answer_form(
+        request,
+        form,
+        partial(actions.correct_registration, registration=person, has_link=True),
+        lede=_("You keep your place and your code. If you change your email, the links that we sent stop working."),
+        done=_("It was saved."),
+        then=lambda new: redirect("gatherings:ticket", slug, new or token),
+        **shown,
+    )
+    return keep_private(answer)
 
 
 def _answer_ticket(request: Request, person: Registration) -> HttpResponse:

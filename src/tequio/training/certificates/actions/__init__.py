@@ -3,6 +3,7 @@
 from tequio.training.certificates.actions.issuing import (
     correct_certificate,
     erase_holders,
+    follow_holder,
     issue_certificates,
     revoke_certificate,
 )

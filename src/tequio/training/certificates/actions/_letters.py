@@ -21,6 +21,7 @@ def send_certificate(certificate_id: int, is_corrected: bool = False) -> None:
         "certificate": found,
         "title": found.workshop.gathering.title,
         "is_corrected": is_corrected,
+        "has_other": bool(found.revoked_for) and person.certificates.filter(revoked_for="").exists(),
         "link": link,
     }
     deliver_letter(

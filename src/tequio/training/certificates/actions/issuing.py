@@ -87,6 +87,30 @@ def revoke_certificate(*, certificate: Certificate, ground: str, actor: Actor, a
 
 
 @transaction.atomic
+def follow_holder(
+    *, person: Registration, double: Registration | None = None, is_renamed: bool, actor: Actor, at: datetime
+) -> None:
+    """Leave somebody one valid certificate, with their name if it `is_renamed`, and mail it to their address.
+
+    They take those of their `double`. Of two the one stays that bears the name; the other is revoked.
+    """
+    theirs = queries.all_certificates().filter(registration__in=list(filter(None, [person, double])))
+    if not (found := list(theirs.order_by("pk"))):
+        return
+    require(can_manage_workshop(actor, found[0].workshop))
+    theirs.update(registration=person)
+    valid = sorted((one for one in found if not one.revoked_for), key=lambda one: one.plain_name != person.plain_name)
+    for one in valid[1:]:
+        revoke_certificate(certificate=one, ground=Ground.TWICE, actor=actor, at=at)
+    for one in valid[:1]:
+        if is_renamed and one.name != person.name:
+            correct_certificate(certificate=one, name=person.name, actor=actor, at=at)
+        else:
+            send_certificate.enqueue(one.pk)
+    audit(events.HolderFollowed(**name_workshop(found[0].workshop)), actor=actor, at=at)
+
+
+@transaction.atomic
 def erase_holders(*, people: QuerySet[Registration], actor: Actor, at: datetime) -> None:
     """Erase the names and codes of some people of one workshop. Their papers go on being verified."""
     theirs = queries.all_certificates().filter(registration__in=people)

@@ -29,10 +29,13 @@ def search_certificates(workshop: Workshop, text: str = "") -> QuerySet[Certific
 
 def find_uncertified(workshop: Workshop, again: Certificate | None = None) -> QuerySet[Registration]:
     """Return who attended and never had a certificate; or the holder of one, if all of theirs were revoked."""
-    came = find_attendees(workshop.gathering).exclude(name="")
-    if again:
-        return came.filter(certificates=again).exclude(certificates__revoked_for="")
-    return came.filter(certificates=None)
+    came = find_bare(workshop)
+    return came.filter(certificates=again) if again else came.filter(certificates=None)
+
+
+def find_bare(workshop: Workshop) -> QuerySet[Registration]:
+    """Return who attended and has no valid certificate."""
+    return find_attendees(workshop.gathering).exclude(name="").exclude(certificates__revoked_for="")
 
 
 def write_holder_token(certificate: Certificate) -> str:

@@ -13,6 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.gatherings.registration.queries import seating_of
+from tequio.gatherings.registration.queries.doubles import count_doubles
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -43,10 +44,13 @@ def list_certificates(request: Request, public_id: str) -> HttpResponse:
                 request, _("The certificates were issued. Whoever gave an email address gets a private link.")
             )
         return redirect(request.get_full_path())
+    bare = dict(queries.find_bare(workshop).values_list("pk", "certificates"))
     shown = {
         "gathering": workshop.gathering,
         "seating": seating_of(workshop.gathering),
-        "lacking": queries.find_uncertified(workshop).count(),
+        "lacking": sum(not revoked for revoked in bare.values()),
+        "doubles": count_doubles(workshop.gathering),
+        "bare": bare,
         "may_issue": can_follow_up_workshop(request.actor, workshop, now()),
         "found": _turn_page(request, workshop),
     }
@@ -117,4 +121,4 @@ def _find_certificate(request: Request, public_id: str, certificate: str) -> Cer
 
 def _turn_page(request: Request, workshop: Workshop) -> Page[Certificate]:
     found = queries.search_certificates(workshop, request.GET.get("q", ""))
-    return Paginator(found, PAGE_SIZE).get_page(request.GET.get("page"))
+    return Paginator(list(found), PAGE_SIZE).get_page(request.GET.get("page"))

@@ -2,6 +2,7 @@
 
 from tequio.training.invitations.actions.invitees import (
     erase_invitees,
+    follow_join,
     map_people,
     match_newcomer,
     remove_invitee,

@@ -111,6 +111,17 @@ def match_newcomer(*, person: Registration, token: str, actor: Actor, at: dateti
 
 
 @transaction.atomic
+def follow_join(*, kept: Registration, gone: Registration, actor: Actor, at: datetime) -> None:
+    """Know whoever was invited by the registration to which theirs is joined."""
+    require(can_keep_list(actor, kept.seating))
+    theirs = Invitee.objects.filter(registration=gone)
+    if (first := theirs.first()) is None:
+        return
+    theirs.update(registration=kept)
+    audit(events.InviteeRegistered(**_name_list(kept.seating), invitee=first.public_id), actor=actor, at=at)
+
+
+@transaction.atomic
 def remove_invitee(*, invitee: Invitee, actor: Actor, at: datetime) -> None:
     """Take off somebody who was listed by mistake. Their registration, if they have one, stays."""
     require(can_keep_list(actor, invitee.seating))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from dataclasses import dataclass
 from datetime import datetime
 from typing import Any
@@ -15,9 +15,10 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import find_least
 from tequio.gatherings.queries.hiding import find_hidden_block, pool_small
 from tequio.gatherings.registration.models import Registration, Seating
-from tequio.gatherings.registration.vocab import KEEP_DAYS, REMIND_HOUR, Standing
+from tequio.gatherings.registration.vocab import CODE_LENGTH, KEEP_DAYS, REMIND_HOUR, Standing
 from tequio.gatherings.vocab import COUNTS, UNSORTED, State
 from tequio.kit import ids, secret
+from tequio.kit.actor import Actor
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST, hide_small
 from tequio.kit.text import fold
@@ -42,6 +43,11 @@ invitations: Slot[[Seating, str], Mapping[str, Any] | None] = Slot("gatherings.i
 newcomers: Slot[[Registration, str, datetime], None] = Slot("gatherings.newcomers")
 # Asked when a list is told of some news, for whoever else got word of its gathering.
 heralds: Slot[[Seating, str, datetime], None] = Slot("gatherings.heralds")
+# Asked when the name or the address of a registration was corrected, with the names of the columns that changed.
+correctors: Slot[[Registration, Collection[str], Actor, datetime], None] = Slot("gatherings.correctors")
+# Asked before the second of two registrations goes, because it is joined to the first; and what a page says before.
+joiners: Slot[[Registration, Registration, Actor, datetime], None] = Slot("gatherings.joiners")
+join_warnings: Slot[[Registration, Registration], str] = Slot("gatherings.join_warnings")
 # Where people sit, in words, by the key of their registration.
 seats: Slot[[Seating], Mapping[int, str]] = Slot("gatherings.seats")
 
@@ -100,6 +106,18 @@ def list_noted_late(gathering: Gathering) -> list[Registration]:
     return [one for one in listed if one.was_seen != one.has_arrived] if gathering.is_reported else []
 
 
+def count_joined_late(gathering: Gathering) -> int:
+    """Count the doubles that were joined after the report, and that its counts hold."""
+    nameless = Registration.objects.filter(seating__gathering=gathering, name="", has_arrived=True)
+    return sum(not one.was_seen for one in nameless) if gathering.is_reported else 0
+
+
+def find_coded(seating: Seating, codes: Collection[str]) -> dict[str, Registration]:
+    """Return whose some codes are; that of a double is now of the registration to which it was joined."""
+    found = seating.registrations.filter(Q(code__in=codes) | ~Q(joined_codes=""))
+    return {code: one for one in found for code in (one.code, *one.joined_codes.split())}
+
+
 def waiting_list(seating: Seating) -> QuerySet[Registration]:
     """Return who waits for a place, the first to ask first."""
     return seating.registrations.filter(NARROWED["espera"]).order_by("pk")
@@ -111,7 +129,8 @@ def search_list(seating: Seating, text: str = "", narrowed: str = "") -> QuerySe
     found = found.select_related("table", "institution__merged_into")
     if words := fold(text.rpartition("?q=")[2])[:200]:
         by_name = Q(*(("plain_name__contains", word) for word in words.split()[:8]))
-        by_code = Q(code=words.translate(ids.MISREAD)) & ~Q(code="")
+        code = words.translate(ids.MISREAD)
+        by_code = Q(code=code) | Q(joined_codes__contains=code) if len(code) == CODE_LENGTH else Q(pk=0)
         found = found.filter(by_name | by_code | Q(email=words))
     return found.order_by("pk" if narrowed == "espera" else "plain_name", "pk")
 
