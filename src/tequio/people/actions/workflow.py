@@ -66,6 +66,10 @@ class Workflow(Generic[T]):
     def check_ready(self, item: T, at: datetime) -> None:
         """Raise Refused while it cannot go out. Its page says so instead of offering the button."""
 
+    def check_return(self, item: T, at: datetime) -> None:
+        """Raise Refused while what was withdrawn cannot come back, as when another took its place."""
+        self.check_ready(item, at)
+
     def list_warnings(self, item: T, step: str) -> Iterable[Any]:
         """Return the sentences that whoever is about to "publish", "withdraw" or "delete" it reads first."""
         return ()
@@ -137,7 +141,7 @@ class Workflow(Generic[T]):
             if step == "delete":
                 self.check_unused(item)
             else:
-                self.check_ready(tried, at)
+                (self.check_return if step == "restore" else self.check_ready)(tried, at)
         except Refused as refusal:
             return str(refusal.reason)
         return ""
@@ -249,7 +253,7 @@ class Workflow(Generic[T]):
 
     def _release(self, item: T, step: str, actor: Actor, at: datetime) -> T:
         item.state, item.reason = item.PUBLISHED, ""
-        self.check_ready(item, at)
+        (self.check_return if step == "restore" else self.check_ready)(item, at)
         self.prepare(item, step, actor, at)
         return self._record(self.published, item, actor, at)
 
