@@ -9,7 +9,7 @@ import pytest
 
 from tequio.contributions import actions as speaking
 from tequio.contributions.models import Contribution
-from tequio.drafting import actions
+from tequio.drafting import actions, queries
 from tequio.drafting.models import Document
 from tequio.drafting.tests import worlds
 from tequio.people.actions import erase_entry
@@ -64,3 +64,18 @@ def test_an_edit_is_proven_and_erased_and_the_old_words_cannot_come_back(world: 
 
     Contribution.objects.filter(state="shown").update(text="Trasnporte.", edit=None, edited_at=None)
     assert list_accused(world) == {"text", "edited_at"}
+
+
+def test_a_withdrawn_draft_keeps_its_hash_and_its_reason(world: SimpleNamespace) -> None:
+    by = {"actor": world.coordination, "at": MONDAY}
+    assert list_accused(world) == set()
+    actions.withdraw_draft(draft=queries.newest_draft(world.guide), reason="Era otro archivo.", **by)
+    final = actions.issue_final(document=worlds.written(world, MONDAY), **by)
+    actions.withdraw_draft(draft=final, reason="No es la que se aprobó.", **by)
+    assert list_accused(world) == set()
+    worlds.reissue(world, world.guide, MONDAY)
+    assert list_accused(world) == set()
+
+    Document.objects.update(withdrawals=[])
+
+    assert "withdrawals.number=1.reason" in list_accused(world)

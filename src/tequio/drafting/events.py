@@ -93,6 +93,28 @@ class FinalVersionIssued(Fact):
     details: str
 
 
+class DraftWithdrawn(Fact):
+    """A draft, or the final version, is public no more; `text` is its hash and `why` that of the reason."""
+
+    name = "drafting.draft-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s withdrew draft %(number)s of a document.")
+    shown = (
+        Shown(
+            "documents",
+            says={"phase": "phase", "withdrawals.number={number}.sha256": "text"},
+            cites={"withdrawals.number={number}.reason": "why"},
+        ),
+        Shown("drafts", key={"urn": "draft"}, is_listed=False),
+    )
+
+    draft: str
+    number: int
+    phase: str
+    text: str
+    why: str
+
+
 class DocumentCorrected(Fact):
     """What is said of a public document was corrected; `why` is the SHA-256 of the reason, published beside it."""
 

@@ -79,6 +79,12 @@ DOCUMENTS = PublicList(
             list[dict[str, str]],
             where=API,
         ),
+        Column(
+            "withdrawals",
+            _("Each draft that was withdrawn, the newest first: number, on, sha256, reason"),
+            list[dict[str, int | str]],
+            where=API,
+        ),
         Column("reason", _("Why it was last corrected"), where=DATA),
         Column(
             "details_url", _("The exact text (JSON), for verification"), Address, lambda one: one.details_url, where=API

@@ -39,6 +39,10 @@ class Document(models.Model):
     closes_on = models.DateField(null=True, blank=True)
     # Each time that a last day was brought forward, the newest first: on, before, after, reason. Public.
     shortenings = models.JSONField(default=list, blank=True)
+    # Each draft that was withdrawn, the newest first: number, on, sha256, reason. Public.
+    withdrawals = models.JSONField(default=list, blank=True)
+    # Every draft that it issued was withdrawn: there is nothing to read or to comment on.
+    is_blank = models.BooleanField(default=False)
     # When its first draft was issued; until then it is private.
     published_at = models.DateTimeField(null=True, blank=True)
     # Counts the changes of its working copy, so that nobody undoes one without seeing it.
@@ -116,7 +120,7 @@ class Paragraph(models.Model):
 
 
 class Draft(models.Model):
-    """A document's whole text: the private working copy until it is issued, and then public and never changed."""
+    """A document's whole text: the private working copy until it is issued, and then never changed."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     document = models.ForeignKey(Document, on_delete=models.CASCADE, related_name="drafts")
@@ -131,6 +135,8 @@ class Draft(models.Model):
     approved_on = models.DateField(null=True, blank=True)
     issued_at = models.DateTimeField(null=True, blank=True)
     sha256 = models.CharField(max_length=64, blank=True)
+    # Nobody reads its text any more; its document says why.
+    is_withdrawn = models.BooleanField(default=False)
     # How easily it is read, on the INFLESZ scale; none of a text that is too short to tell.
     ease = models.FloatField(null=True, blank=True)
 

@@ -8,7 +8,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
 from tequio.drafting import queries
-from tequio.drafting.models import Document
+from tequio.drafting.models import Document, Draft
 from tequio.drafting.queries import find_writers
 from tequio.drafting.vocab import LISTENING, Phase
 from tequio.kit.actor import Actor
@@ -54,10 +54,21 @@ def can_issue_final(actor: Actor, document: Document) -> Decision:
     return _IS_FINAL if allowed and document.phase == Phase.FINAL else allowed
 
 
+def can_withdraw_draft(actor: Actor, draft: Draft) -> Decision:
+    """Withdraw an issued draft: its authors, in every phase; the final version, only the coordination."""
+    document = draft.document
+    allowed = (
+        can_keep_documents(actor, document.jurisdiction_id) if draft.is_final else can_open_workbench(actor, document)
+    )
+    if allowed and (draft.is_withdrawn or not draft.is_issued):
+        return no(_("This draft is not public, so there is nothing to withdraw."))
+    return allowed
+
+
 def can_change_phase(actor: Actor, document: Document) -> Decision:
     """Open it to comments or close it: the coordination of its place, between its first draft and its final version."""
     allowed = can_issue_final(actor, document)
-    if allowed and not document.is_public:
+    if allowed and (not document.is_public or document.is_blank):
         return no(_("Issue a draft first: people comment on what they can read."))
     return allowed
 
@@ -99,6 +110,8 @@ def can_delete_document(actor: Actor, document: Document) -> Decision:
 
 def can_take_comments(document: Document) -> Decision:
     """Take what a focus group says, or what an office writes down for somebody."""
+    if document.is_blank:
+        return no(_("Its draft was withdrawn: it takes no comments until another is published."))
     if document.phase in LISTENING:
         return YES
     if document.phase == Phase.DRAFT:

@@ -30,6 +30,7 @@ from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
 _PUBLIC = Q(published_at__isnull=False)
+_READABLE = Q(issued_at__isnull=False, is_withdrawn=False)
 
 
 def documents() -> QuerySet[Document]:
@@ -85,7 +86,7 @@ def count_plain_documents(jurisdiction: Jurisdiction) -> dict[str, int]:
 
     Plain is one whose newest draft reads at the average grade or better, by the figure that it was issued with (R162).
     """
-    eases = Draft.objects.filter(document=OuterRef("pk"), issued_at__isnull=False).values("ease")
+    eases = Draft.objects.filter(_READABLE, document=OuterRef("pk")).values("ease")
     found = Document.objects.filter(_PUBLIC, jurisdiction=jurisdiction).annotate(
         first=Subquery(eases.order_by("number")[:1]), newest=Subquery(eases.order_by("-number")[:1])
     )
@@ -97,22 +98,22 @@ def count_plain_documents(jurisdiction: Jurisdiction) -> dict[str, int]:
 
 def documents_under_review(place: int | None) -> QuerySet[Document]:
     """Return the documents that are under public review, in a place or in all."""
-    found = Document.objects.filter(_PUBLIC, phase=Phase.REVIEW).order_by("pk")
+    found = Document.objects.filter(_PUBLIC, phase=Phase.REVIEW, is_blank=False).order_by("pk")
     return found if place is None else found.filter(jurisdiction=place)
 
 
 def public_drafts() -> QuerySet[Draft]:
-    """Return every draft that was issued."""
-    return Draft.objects.filter(issued_at__isnull=False).select_related("document__jurisdiction")
+    """Return every draft that was issued, and not withdrawn."""
+    return Draft.objects.filter(_READABLE).select_related("document__jurisdiction")
 
 
 def issued_drafts(document: Document) -> QuerySet[Draft]:
     """Return the public drafts of a document, the first one first."""
-    return document.drafts.filter(issued_at__isnull=False)
+    return document.drafts.filter(_READABLE)
 
 
 def newest_draft(document: Document) -> Draft | None:
-    """Return the draft of a document that was issued last; None while it is private."""
+    """Return the draft of a document that was issued last and stands; None while it has none."""
     return issued_drafts(document).last()
 
 
@@ -188,7 +189,8 @@ def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
 
 
 def _resolve(document: Document, title: str, url: str, phase: str = "") -> Resolved:
-    return Resolved(title, url, tenant=document.jurisdiction.urn, subject=document.urn, is_open=phase == Phase.REVIEW)
+    is_open = phase == Phase.REVIEW and not document.is_blank
+    return Resolved(title, url, tenant=document.jurisdiction.urn, subject=document.urn, is_open=is_open)
 
 
 def find_authors(urns: Iterable[str]) -> dict[str, frozenset[int]]:
@@ -213,8 +215,9 @@ def _documents_by_urn(urns: Iterable[str]) -> QuerySet[Document]:
 
 
 def _read_for_search(urns: Iterable[str]) -> Iterator[finding.Document]:
-    issued = Prefetch("drafts", Draft.objects.filter(issued_at__isnull=False).order_by("-number"))
-    newest = {one.drafts.all()[0].pk: one for one in _documents_by_urn(urns).prefetch_related(issued)}
+    issued = Prefetch("drafts", Draft.objects.filter(_READABLE).order_by("-number"))
+    readable = _documents_by_urn(urns).filter(is_blank=False)
+    newest = {one.drafts.all()[0].pk: one for one in readable.prefetch_related(issued)}
     texts = {key: [*one.aliases, one.summary, one.isbn] for key, one in newest.items()}
     for key, text in Wording.objects.filter(draft__in=newest).values_list("draft", "text"):
         texts[key].append(text)
@@ -231,4 +234,4 @@ def _document_under(subject: str) -> list[str]:
 
 
 def _document_urns() -> Iterator[str]:
-    return (one.urn for one in Document.objects.filter(_PUBLIC).order_by("pk").iterator())
+    return (one.urn for one in Document.objects.filter(_PUBLIC, is_blank=False).order_by("pk").iterator())

@@ -60,10 +60,12 @@ def fill() -> None:
 
 def list_duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Lead authors to what has no public draft yet, and the coordination to what takes comments past its last day."""
-    found = []
-    for one in queries.authored_documents(officer).filter(Q(published_at=None) | Q(closes_on__isnull=False)):
+    found, unfinished = [], Q(published_at=None) | Q(closes_on__isnull=False) | Q(is_blank=True)
+    for one in queries.authored_documents(officer).filter(unfinished):
         if not one.is_public:
             what, verb = _("Write its first draft"), "write"
+        elif one.is_blank:
+            what, verb = _("Its draft was withdrawn: publish another"), "write"
         elif policies.can_change_phase(officer, one) and policies.can_end_phase(one, on=one.jurisdiction.day_of(at)):
             what, verb = _("Its time for comments is over: answer them, and close it"), "close"
         else:

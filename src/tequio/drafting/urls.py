@@ -37,6 +37,7 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_ONE}/fase/cerrar/$", issuing.close_comments, name="close"),
     re_path(rf"{_ONE}/borradores/$", issuing.list_drafts, name="drafts"),
     re_path(rf"{_ONE}/borradores/(?P<number>\d{{1,4}})\.json$", issuing.download_draft, name="draft_json"),
+    re_path(rf"{_ONE}/borradores/(?P<number>\d{{1,4}})/retirar/$", issuing.withdraw_draft, name="withdraw"),
     re_path(rf"{_ONE}/borradores/(?P<number>\d{{1,4}})/lenguaje-claro/$", clarity.report_clarity, name="draft_clarity"),
     *margins.urlpatterns,
     *groups.urlpatterns,

@@ -32,6 +32,7 @@ from tequio.consultations.priorities.events import RankingWithdrawn
 from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden
 from tequio.diagnostics.events import BriefWithdrawn
 from tequio.diagnostics.requests.events import RequestReportWithdrawn
+from tequio.drafting.events import DraftWithdrawn
 from tequio.formalities.correspondence.events import LetterWithdrawn
 from tequio.forum.joining.events import InterestRemoved
 from tequio.gatherings.tables.events import TableRemoved
@@ -71,7 +72,7 @@ from tequio.web.page import demo_notice
 # is TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
-    ContributionEdited, CopyRemoved, SheetWithdrawn, WorkWithdrawn,
+    ContributionEdited, CopyRemoved, DraftWithdrawn, SheetWithdrawn, WorkWithdrawn,
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,

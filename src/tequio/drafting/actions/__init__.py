@@ -2,7 +2,7 @@
 
 from tequio.drafting.actions.consolidating import begin_from_tables
 from tequio.drafting.actions.documents import begin_document, change_details, delete_document
-from tequio.drafting.actions.issuing import change_phase, issue_draft, issue_final, shorten_phase
+from tequio.drafting.actions.issuing import change_phase, issue_draft, issue_final, shorten_phase, withdraw_draft
 from tequio.drafting.actions.writing import discard_changes, save_text
 
 __all__ = [
@@ -16,4 +16,5 @@ __all__ = [
     "issue_final",
     "save_text",
     "shorten_phase",
+    "withdraw_draft",
 ]

@@ -19,6 +19,7 @@ from tequio.drafting.vocab import LISTENING, LONGEST_CHANGES, LONGEST_PHASE, LON
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.days import write_day
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
@@ -39,9 +40,7 @@ def issue_draft(
     require(policies.can_write(actor, document))
     draft = take_working_copy(document, revision)
     told = _freeze_draft(document, draft, changes, at)
-    copy = Draft.objects.create(document=document, number=draft.number + 1)
-    rows = draft.wordings.values("paragraph_id", "position", "style", "text")
-    Wording.objects.bulk_create(Wording(draft=copy, **row) for row in rows)
+    _begin_working_copy(draft)
     record(events.DraftIssued(**told, phase=document.phase), actor=actor, at=at)
     return draft
 
@@ -78,6 +77,40 @@ def issue_final(
 
 
 @transaction.atomic
+def withdraw_draft(*, draft: Draft, reason: str, actor: Actor, at: datetime) -> Document:
+    """Take an issued draft from public view; its number, its hash and the reason stay, and so does all that was said.
+
+    The document keeps its phase and its last day, but a final one is closed again, with that text as its working copy.
+    """
+    document = lock_document(draft.document)
+    draft = reload_row(document.drafts, draft.pk)
+    require(policies.can_withdraw_draft(actor, draft))
+    why, place = take_reason(reason), document.jurisdiction
+    draft.is_withdrawn = True
+    draft.save(update_fields=["is_withdrawn"])
+    if draft.is_final:
+        document.phase = Phase.CLOSED
+        _begin_working_copy(draft)
+    told = {"number": draft.number, "on": place.day_of(at).isoformat(), "sha256": draft.sha256, "reason": why}
+    document.withdrawals, document.is_blank = (
+        [told, *document.withdrawals],
+        not queries.issued_drafts(document).exists(),
+    )
+    document.save()
+    fact = events.DraftWithdrawn(
+        tenant=place.urn,
+        subject=document.urn,
+        draft=draft.urn,
+        number=draft.number,
+        phase=document.phase,
+        text=draft.sha256,
+        why=hash_text(why),
+    )
+    record(fact, actor=actor, at=at)
+    return document
+
+
+@transaction.atomic
 def change_phase(
     *, document: Document, phase: str, closes_on: date | None = None, actor: Actor, at: datetime
 ) -> Document:
@@ -101,7 +134,7 @@ def change_phase(
         contributions.open_thread(thing=urn, subject=urn, jurisdiction=place, deadline=closes_on, actor=actor, at=at)
     document.phase, document.closes_on = phase, closes_on
     document.save()
-    number = queries.issued_drafts(document).count()
+    number = queries.issued_drafts(document).latest("number").number
     fact = events.PhaseChanged(tenant=place.urn, subject=urn, phase=phase, closes_on=closes_on, number=number)
     record(fact, actor=actor, at=at)
     return document
@@ -133,6 +166,12 @@ def shorten_phase(*, document: Document, closes_on: date, reason: str, actor: Ac
     return document
 
 
+def _begin_working_copy(draft: Draft) -> None:
+    copy = Draft.objects.create(document=draft.document, number=draft.number + 1)
+    rows = draft.wordings.values("paragraph_id", "position", "style", "text")
+    Wording.objects.bulk_create(Wording(draft=copy, **row) for row in rows)
+
+
 def _freeze_draft(document: Document, draft: Draft, changes: str, at: datetime) -> dict[str, Any]:
     """Issue a working copy, and return what its fact says."""
     lines, before = queries.lines_of(draft), queries.lines_of(queries.newest_draft(document))
@@ -148,7 +187,7 @@ def _freeze_draft(document: Document, draft: Draft, changes: str, at: datetime) 
     score = measure(write_prose(lines)).inflesz
     draft.sha256, draft.ease = queries.write_draft(draft)[1], score.value if score else None
     draft.save()
-    document.published_at = document.published_at or at
+    document.published_at, document.is_blank = document.published_at or at, False
     document.save()
     about = {"tenant": document.jurisdiction.urn, "subject": document.urn, "draft": draft.urn, "number": draft.number}
     return about | {"text": draft.sha256, "details": queries.write_details(document)[1]}

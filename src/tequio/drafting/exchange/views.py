@@ -36,7 +36,7 @@ from tequio.web.ways import Link, name_download
 def download_draft(request: Request, public_id: str, number: str, shape: str) -> HttpResponse:
     """Hand over an issued draft to anybody, and the working copy to its authors."""
     document = queries.find_document(request, public_id)
-    draft = get_object_or_404(document.drafts, number=int(number))
+    draft = get_object_or_404(document.drafts, number=int(number), is_withdrawn=False)
     if not (draft.is_issued or policies.is_author(request.actor, document)):
         raise Http404
     if shape == "pdf" and not request.user.is_authenticated and is_spent(request, "draft pdf", most=MOST_PDFS):

@@ -33,7 +33,11 @@ def save_solutions(
     """
     document = lock_row(Document.objects, draft.document_id)
     require(policies.can_solve_exercises(actor, document))
-    asked = {one.anchor: one.text for one in queries.exercises_of(draft)} if draft.is_issued else {}
+    asked = (
+        {one.anchor: one.text for one in queries.exercises_of(draft)}
+        if draft.is_issued and not draft.is_withdrawn
+        else {}
+    )
     if answers.keys() - asked.keys():
         raise Refused(None, _("This is not an exercise of a public draft."))
     institution = cast(Officer, actor).office.institution

@@ -18,6 +18,7 @@ from tequio.drafting.exercises.forms import SolutionsForm
 from tequio.drafting.exercises.models import Solution
 from tequio.drafting.exercises.vocab import COLUMNS, MOST_BLANKS
 from tequio.drafting.models import Draft
+from tequio.drafting.queries import public_drafts
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.paper import typeset
@@ -110,9 +111,7 @@ def download_solutions(request: Request, public_id: str) -> HttpResponse:
 
 def _find_draft(request: Request, public_id: str, number: str = "") -> Draft:
     """Return the newest issued draft; or the one whose form is sent, for another may have been issued meanwhile."""
-    issued = Draft.objects.filter(
-        document__public_id=public_id, document__jurisdiction=request.jurisdiction, issued_at__isnull=False
-    ).select_related("document__jurisdiction")
+    issued = public_drafts().filter(document__public_id=public_id, document__jurisdiction=request.jurisdiction)
     if re.fullmatch("[0-9]{1,4}", number):
         issued = issued.filter(number=number)
     if (found := issued.last()) is None:

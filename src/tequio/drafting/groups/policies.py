@@ -15,7 +15,7 @@ from tequio.kit.policy import Decision, no
 def can_organise_groups(actor: Actor, document: Document) -> Decision:
     """Record focus groups and invite to them: whoever writes the document, once it has a public draft."""
     allowed = can_write(actor, document)
-    if allowed and not document.is_public:
+    if allowed and (not document.is_public or document.is_blank):
         return no(_("Publish a draft first: it is what a focus group reads."))
     return allowed
 

@@ -52,7 +52,7 @@ def group(request: Request, public_id: str, number: str) -> HttpResponse:
     document = report.group.document
     issued = list(drafting.issued_drafts(document))
     shown = Paginator(report.keys, PER_PAGE).get_page(request.GET.get("page"))
-    read = margins.read_margins(issued[-1], issued, keys=list(shown))
+    read = margins.read_margins(issued[-1], issued, keys=list(shown)) if issued else None
     return page(
         request,
         "drafting/groups/group.html",
@@ -60,7 +60,7 @@ def group(request: Request, public_id: str, number: str) -> HttpResponse:
         report=report,
         group=report.group,
         shown=shown,
-        rows=margins.join_comments(read, read.notes),
+        rows=margins.join_comments(read, read.notes) if read else [],
         may_organise=policies.can_organise_groups(request.actor, document),
         may_enter=can_enter_comment(request.actor, document),
         mark=record.about(document.urn),

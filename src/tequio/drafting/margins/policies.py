@@ -6,12 +6,13 @@ from tequio.drafting import policies as drafting
 from tequio.drafting.models import Document
 from tequio.drafting.vocab import Phase
 from tequio.kit.actor import Actor
-from tequio.kit.policy import YES, Decision
+from tequio.kit.policy import Decision
 
 
 def can_comment_passage(actor: Actor, document: Document, group: str = "") -> Decision:
     """Comment: anybody during the public review; while focus groups work, the guests of a `group`."""
-    return YES if group and document.phase == Phase.FOCUS else drafting.can_comment(actor, document)
+    is_guest = group and document.phase == Phase.FOCUS
+    return drafting.can_take_comments(document) if is_guest else drafting.can_comment(actor, document)
 
 
 def can_enter_comment(actor: Actor, document: Document) -> Decision:

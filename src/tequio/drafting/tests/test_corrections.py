@@ -10,14 +10,17 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from tequio.drafting import actions, queries
-from tequio.drafting.tests import worlds
+from tequio.drafting import actions, queries, slots
+from tequio.drafting.margins import actions as margins
+from tequio.drafting.models import Document
+from tequio.drafting.tests import worlds, worlds_margins
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.notices import actions as notices
 from tequio.notices import queries as news
 from tequio.people.tests import worlds as places
 from tequio.record import queries as record
+from tequio.web.ways import Link
 
 pytestmark = pytest.mark.postgres
 SPANISH = {"accept-language": "es-mx"}
@@ -91,3 +94,87 @@ def test_people_keep_the_usual_days_and_no_last_day_is_in_the_past(world, at) ->
         actions.shorten_phase(document=document, closes_on=usual, reason="Error.", actor=world.liaison, at=at)
 
     assert actions.shorten_phase(closes_on=usual, reason="Error.", at=at + timedelta(days=6), **by).closes_on == usual
+
+
+WRONG = worlds.SECOND.replace("Reúne las", "Zacualpan reúne las") + "\n\n? Escribe a Zacualpan."
+
+
+def read_everything(document: Document, anchors: list[str]) -> str:
+    """Return all that a stranger finds of a document; no page may fail."""
+    names = ("comments", "compare", "drafts", "exercises", "groups")
+    urls = [document.get_absolute_url(), queries.thread_of(document).matrix_url, "/nl/documentos/", "/api/v1/drafts"]
+    urls += [document.address(name) for name in names] + [document.address("paragraph", one) for one in anchors]
+    for number in (1, 2, 3):
+        urls += [document.address(name, number) for name in ("draft", "draft_json", "draft_clarity")]
+        urls += [f"{document.address('compare')}?desde=1&a={number}"]
+    answers = [Client().get(url, headers=SPANISH) for url in urls]
+    assert {one.status_code for one in answers} == {200, 404}
+    return " ".join(one.text for one in answers)
+
+
+def test_a_withdrawn_draft_is_read_nowhere_and_its_comments_stay(world, client, at) -> None:
+    document = worlds.in_review(world, at)
+    wrong = worlds.reissue(world, document, at, WRONG)
+    anchors = [one.anchor for one in queries.lines_of(wrong) if "Zacualpan" in one.text]
+    said = [worlds_margins.comment(document, at, words, text=f"Sobre {words}") for words in ("elige", "Escribe a")]
+    author, url = client_of(world.liaison), document.address("withdraw", 2)
+    assert "Zacualpan" in read_everything(document, anchors)
+
+    assert url in author.get(document.get_absolute_url()).text
+    assert "2 comentarios" in author.get(url, headers=SPANISH).text
+    assert client_of(world.other_liaison).post(url, {"reason": "No me gusta."}).status_code == 403
+    assert author.post(url, {"reason": "Era otro archivo."}).status_code == 302
+
+    assert "Zacualpan" not in read_everything(document, anchors)
+    assert client.get(document.address("draft_file", 2, "docx")).status_code == 404
+    stone = client.get(wrong.get_absolute_url()).text
+    assert ("Era otro archivo." in stone, wrong.sha256 in stone) == (True, True)
+    assert "Era otro archivo." in client.get(document.get_absolute_url()).text
+    assert all(one.text in client.get(document.address("comments")).text for one in said)
+    assert queries.count_waiting(document) == 2
+    assert author.get(url).status_code == 403
+
+    worlds_margins.take_in(world, said[0], at, worlds_margins.anchor_of(document, "elige"))
+    third = worlds.reissue(world, document, at)
+    assert "Zacualpan" not in read_everything(document, anchors)
+    compared = client.get(document.address("compare")).context
+    assert (compared["old"].number, compared["new"]) == (1, third)
+
+
+def test_without_a_draft_nobody_comments_until_the_next(world, client, at) -> None:
+    document = worlds.in_review(world, at, WRONG)
+    anchor, last = worlds_margins.anchor_of(document, "Escribe a"), document.closes_on
+    worlds_margins.comment(document, at)
+    by = {"actor": world.coordination, "at": at}
+
+    document = actions.withdraw_draft(draft=queries.newest_draft(document), reason="Era otro archivo.", **by)
+
+    assert "Zacualpan" not in read_everything(document, [anchor])
+    assert "Era otro archivo." in client.get(document.get_absolute_url()).text
+    assert not queries.documents_under_review(None)
+    assert len(slots.list_duties(world.liaison, at)) == 1
+    with pytest.raises(Denied):
+        margins.comment_passage(document=document, text="Algo.", actor=places.STRANGER, at=at)
+    keeper = client_of(world.coordination)
+    standing = keeper.get(document.address("workbench")).context["standing"]
+    ways = [*standing.writing, *standing.listening, *standing.phases, Link("", document.address("draft", 2))]
+    assert {keeper.get(one.url).status_code for one in ways} == {200}
+
+    worlds.reissue(world, document, at)
+    assert worlds_margins.comment(document, at).remark.draft.number == 2
+    assert worlds.again(document).closes_on == last
+
+
+def test_a_wrong_final_version_is_withdrawn_by_the_coordination_and_issued_again(world, at) -> None:
+    document, by = worlds.issued(world, at), {"actor": world.coordination, "at": at}
+    final = actions.issue_final(document=worlds.rewrite(world, document, at, WRONG), changes="Otro.", **by)
+    with pytest.raises(Denied):
+        actions.withdraw_draft(draft=final, reason="Error.", actor=world.liaison, at=at)
+    with pytest.raises(Refused):
+        actions.withdraw_draft(draft=final, reason=" ", **by)
+
+    document = actions.withdraw_draft(draft=final, reason="No es la que se aprobó.", **by)
+
+    assert (document.phase, queries.lines_of(queries.working_copy(document))) == ("closed", queries.lines_of(final))
+    again = actions.issue_final(document=worlds.rewrite(world, document, at), changes="La aprobada.", **by)
+    assert (again.number, again.document.phase) == (3, "final")

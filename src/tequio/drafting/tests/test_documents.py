@@ -105,7 +105,7 @@ def test_a_last_day_lies_between_the_promised_one_and_a_year_from_today(reviews,
     count = record.entries_of(document.urn).count()
     assert move(at=at + DAY).closes_on == move(closes_on=today + 20 * DAY).closes_on
     assert record.entries_of(document.urn).count() == count
-    for days, words in ((0, "cannot be shortened"), (367, "within a year")):
+    for days, words in ((0, "Choose a later day"), (367, "within a year")):
         with refused(words, "closes_on"):
             move(closes_on=today + days * DAY)
     move(closes_on=today + 366 * DAY)

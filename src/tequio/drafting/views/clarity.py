@@ -31,7 +31,7 @@ def report_clarity(request: Request, public_id: str, number: str) -> HttpRespons
     document = queries.find_document(request, public_id)
     issued = queries.issued_drafts(document)
     draft = get_object_or_404(issued, number=number)
-    drafts = [draft] if draft.number == 1 else [issued[0], draft]
+    drafts = [draft] if draft == issued[0] else [issued[0], draft]
     counted = [_count_draft(one) for one in drafts]
     labels = {
         Kind.LONG.value: _("Long sentences"),

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import timedelta
 from functools import partial
+from itertools import pairwise
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
@@ -14,9 +16,10 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
+from tequio.contributions.vocab import State
 from tequio.drafting import actions, forms, policies, queries
 from tequio.drafting.models import Document, Draft
-from tequio.drafting.views.standing import Standing, compare_address, link_workbench
+from tequio.drafting.views.standing import Standing, compare_address, link_workbench, withdrawal_address
 from tequio.drafting.vocab import LONGEST_PHASE, Phase
 from tequio.kit.clock import now
 from tequio.kit.days import write_day
@@ -27,7 +30,7 @@ from tequio.plain.measuring import INFLESZ, grade_figure
 from tequio.plans.queries import review_days
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted, question_long_period
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted, question_long_period
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
@@ -39,23 +42,26 @@ PER_PAGE = 25
 def list_drafts(request: Request, public_id: str) -> HttpResponse:
     """List the drafts of a document, the newest first: when, what changed, and how easily each is read."""
     document = queries.find_document(request, public_id)
-    shown = Paginator(queries.issued_drafts(document).reverse(), PER_PAGE).get_page(request.GET.get("page"))
+    issued = list(queries.issued_drafts(document))
+    shown = Paginator(issued[::-1], PER_PAGE).get_page(request.GET.get("page"))
+    before = {one.number: earlier.number for earlier, one in pairwise(issued)}
     return page(
         request,
         "drafting/drafts.html",
         document=document,
         shown=shown,
-        rows=[_describe_draft(one) for one in shown],
+        rows=[_describe_draft(request, one, before.get(one.number)) for one in shown],
         is_author=policies.is_author(request.actor, document),
         mark=record.about(document.urn) if document.is_public else None,
     )
 
 
-def _describe_draft(draft: Draft) -> dict[str, Any]:
+def _describe_draft(request: Request, draft: Draft, before: int | None) -> dict[str, Any]:
     return {
         "draft": draft,
         "score": None if draft.ease is None else grade_figure(draft.ease, INFLESZ),
-        "comparison": compare_address(draft.document, draft.number) if draft.number > 1 else "",
+        "comparison": compare_address(draft.document, draft.number, before) if before else "",
+        "withdrawal": withdrawal_address(request.actor, draft),
     }
 
 
@@ -111,6 +117,50 @@ def _offer_issuing(request: Request, standing: Standing, kind: type[forms.IssueF
         "links": [look],
         "back": link_workbench(document),
     }
+
+
+@login_required
+def withdraw_draft(request: Request, public_id: str, number: str) -> HttpResponse:
+    """Take an issued draft from public view, after saying what becomes of its comments and of the document."""
+    document = queries.find_document(request, public_id)
+    draft = get_object_or_404(document.drafts, number=number)
+    require(policies.can_withdraw_draft(request.actor, draft))
+    return answer_form(
+        request,
+        WithdrawalForm(posted(request)),
+        partial(actions.withdraw_draft, draft=draft),
+        title=_("Withdraw “%(name)s” from public view?") % {"name": draft.label},
+        lede=_(
+            "Nobody will read or download its text. Its number, its fingerprint and your reason stay public. "
+            "This cannot be undone, but you can publish another draft."
+        ),
+        warnings=[*_tell_withdrawal(draft), *_tell_followers(document)],
+        button=_("Withdraw this text"),
+        is_danger=True,
+        back=link_workbench(document),
+        done=_("The text was withdrawn. Correct the working copy before you publish it again."),
+    )
+
+
+def _tell_withdrawal(draft: Draft) -> Iterator[Link]:
+    """Say what becomes of the comments on a draft, and what people read afterwards."""
+    document, thread = draft.document, queries.thread_of(draft.document)
+    if thread and (count := thread.contributions.filter(remark__draft=draft, state=State.SHOWN).count()):
+        said = ngettext(
+            "%(n)s comment on it stays public, with the words that it quotes, and keeps its right to an answer.",
+            "%(n)s comments on it stay public, with the words that they quote, and keep their right to an answer.",
+            count,
+        )
+        yield Link(said % {"n": count}, thread.matrix_url)
+    if left := queries.issued_drafts(document).exclude(pk=draft.pk).last():
+        said = _("People will read “%(name)s”. If it has the same mistake, withdraw it too.") % {"name": left.label}
+        yield Link(said, left.get_absolute_url())
+    else:
+        yield Link(
+            _("It has no other draft: nobody can comment until you publish one. Its last day does not move."), ""
+        )
+    if draft.is_final:
+        yield Link(_("The document is no longer final: this text becomes its working copy."), "")
 
 
 @login_required

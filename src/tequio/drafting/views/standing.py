@@ -14,7 +14,7 @@ from tequio.contributions import queries as contributed
 from tequio.contributions.models import Thread
 from tequio.drafting import difference, policies, queries
 from tequio.drafting.models import Document, Draft
-from tequio.drafting.vocab import LISTENING, Line, Phase
+from tequio.drafting.vocab import Line, Phase
 from tequio.kit.actor import Actor
 from tequio.kit.clock import now
 from tequio.web.ways import Link
@@ -66,7 +66,7 @@ class Standing:
     @property
     def is_listening(self) -> bool:
         """Whether it takes comments."""
-        return self.document.phase in LISTENING
+        return bool(policies.can_take_comments(self.document))
 
     @property
     def has_time(self) -> bool:
@@ -89,7 +89,12 @@ class Standing:
         """The way to what changed since its newest draft."""
         if self.copy is None or self.newest is None or not self.changes:
             return None
-        return Link(_("See what changed"), compare_address(self.document, self.copy.number))
+        return Link(_("See what changed"), compare_address(self.document, self.copy.number, self.newest.number))
+
+    @property
+    def withdrawal(self) -> str:
+        """The way to withdraw its newest draft."""
+        return withdrawal_address(self.actor, self.newest)
 
     @property
     def matrix(self) -> Link | None:
@@ -166,7 +171,7 @@ class Standing:
         phase = self.document.phase
         if not self.is_keeper or self.copy is None:
             return []
-        more, is_public = _("Give more time"), self.document.is_public
+        more, is_public = _("Give more time"), self.newest is not None
         is_long = self.has_time and policies.can_shorten_phase(self.actor, self.document, on=self.today)
         ways = [
             (more if phase == Phase.REVIEW else _("Open the public review"), "open_review", is_public),
@@ -181,9 +186,16 @@ class Standing:
         return Link(text, self.document.address(name))
 
 
-def compare_address(document: Document, number: int) -> str:
-    """Return the page that sets a draft beside the one before it."""
-    return f"{document.address('compare')}?desde={number - 1}&a={number}"
+def compare_address(document: Document, number: int, before: int | None = None) -> str:
+    """Return the page that sets a draft beside the one `before` it."""
+    return f"{document.address('compare')}?desde={before or number - 1}&a={number}"
+
+
+def withdrawal_address(actor: Actor, draft: Draft | None) -> str:
+    """Return the page where a draft is withdrawn, if this reader may."""
+    return (
+        draft.document.address("withdraw", draft.number) if draft and policies.can_withdraw_draft(actor, draft) else ""
+    )
 
 
 def link_workbench(document: Document) -> Link:

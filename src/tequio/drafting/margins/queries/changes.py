@@ -114,7 +114,7 @@ def _find_causes(old: Draft, margins: Margins) -> defaultdict[str, list[int]]:
     found: defaultdict[str, list[int]] = defaultdict(list)
     for key, contribution, outcome in causes_of(old.document).values_list("pk", "contribution", "outcome"):
         anchor, number = outcome.rpartition(":")[2], numbers.get(contribution)
-        if number and (number >= old.number or worded[number].get(anchor) == worded[old.number].get(anchor)):
+        if number and (number >= old.number or worded.get(number, {}).get(anchor) == worded[old.number].get(anchor)):
             found[anchor].append(key)
     return found
 

@@ -124,7 +124,7 @@ def read_margins(
 
     def guess_draft(anchor: str, quote: str, at: datetime) -> int:
         """Return the newest draft that had some words by then; else the newest with their paragraph."""
-        then = [one.number for one in issued if one.issued_at and one.issued_at <= at] or [issued[0].number]
+        then = [one.number for one in issued if one.issued_at and one.issued_at <= at] or [[*issued, draft][0].number]
         having = [number for number in then if anchor in worded(number)]
         quoting = [number for number in having if quote and difference.find_quote(quote, worded(number)[anchor])]
         return max(quoting or having or then)
@@ -132,9 +132,12 @@ def read_margins(
     notes = []
     for key, written_on, passage, quote, at, state, answered_at in rows:
         origin = passage.rpartition(":")[2]
-        if (number := written_on or guess_draft(origin, quote, at)) > draft.number:
+        if (number := written_on or guess_draft(origin, quote, at)) > draft.number and draft != issued[-1]:
             continue
-        fate, anchor = follow(number, origin, quote) if origin else (Fate.CARRIED, "")
+        if origin and number not in texts:  # its draft was withdrawn: only its paragraph is known
+            fate, anchor = ("", origin) if origin in worded(draft.number) else (Fate.ORPHANED, "")
+        else:
+            fate, anchor = follow(number, origin, quote) if origin else (Fate.CARRIED, "")
         fate = "" if number == draft.number and fate == Fate.CARRIED else fate
         if not quote and fate in (Fate.EDITED, Fate.ORPHANED):
             quote = worded(number).get(origin, "")

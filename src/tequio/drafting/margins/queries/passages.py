@@ -14,6 +14,7 @@ from django.utils.translation import ngettext
 
 from tequio.contributions.vocab import Passage
 from tequio.drafting.models import Document, Draft, Wording
+from tequio.drafting.queries import public_drafts
 from tequio.drafting.vocab import Line, Style
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
@@ -130,8 +131,8 @@ class _Named(NamedTuple):
 
 def _name_paragraphs(wordings: QuerySet[Wording]) -> list[_Named]:
     """Name the paragraph of some wordings by the last issued draft that has it."""
-    drafts = Draft.objects.filter(document=OuterRef("draft__document"), issued_at__isnull=False)
-    found = wordings.filter(draft__issued_at__isnull=False).order_by("draft__number")
+    drafts = public_drafts().filter(document=OuterRef("draft__document"))
+    found = wordings.filter(draft__issued_at__isnull=False, draft__is_withdrawn=False).order_by("draft__number")
     found = found.annotate(newest=Subquery(drafts.order_by("-number").values("number")[:1]))
     columns = ("paragraph__public_id", "draft__number", "position", "text", "newest", "draft__document")
     last = {row[0]: row for row in found.values_list(*columns)}

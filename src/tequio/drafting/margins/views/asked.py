@@ -56,18 +56,25 @@ class Reader:
         last = self.document.closes_on
         return (last - self.document.jurisdiction.day_of(clock.now())).days if last else None
 
+    def find_before(self, draft: Draft) -> Draft | None:
+        """Return the public draft that comes before another."""
+        return next((one for one in reversed(self.issued) if one.number < draft.number), None)
+
     def find_draft(self, number: object) -> Draft | None:
         """Return the draft of some number, however it was written."""
         return next((one for one in self.drafts if str(one.number) == str(number)), None)
 
 
-def find_reader(request: Request, public_id: str, *, is_public: bool = False) -> Reader:
-    """Return a document of this place as its reader may see it; 404 if they may see no draft of it."""
+def find_reader(request: Request, public_id: str, *, is_public: bool = False, may_be_blank: bool = False) -> Reader:
+    """Return a document of this place as its reader may see it; 404 if they may see no draft of it.
+
+    With `may_be_blank`, also one whose drafts were all withdrawn.
+    """
     document = find_document(request, public_id)
-    drafts = list(document.drafts.all())
+    drafts = list(document.drafts.filter(is_withdrawn=False))
     may_write = not is_public and drafting.can_write(request.actor, document)
     working = next((one for one in drafts if not one.is_issued and may_write), None)
     reader = Reader(request, document, [one for one in drafts if one.is_issued], working)
-    if not reader.drafts:
+    if not (reader.drafts or (may_be_blank and document.is_blank)):
         raise Http404
     return reader

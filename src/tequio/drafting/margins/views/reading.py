@@ -14,7 +14,7 @@ from tequio.drafting.margins.queries import Stretch
 from tequio.drafting.margins.views.asked import Reader, find_reader
 from tequio.drafting.margins.vocab import MOST_IN_FINAL
 from tequio.drafting.models import Draft
-from tequio.drafting.policies import is_author
+from tequio.drafting.policies import can_withdraw_draft, is_author
 from tequio.drafting.queries import thread_of
 from tequio.drafting.vocab import Style
 from tequio.people.queries import Request
@@ -25,17 +25,35 @@ from tequio.web.page import canonical, page
 @require_safe
 def document(request: Request, public_id: str, slug: str) -> HttpResponse:
     """Show the newest draft of a document, with the way to comment on each paragraph."""
-    reader = find_reader(request, public_id)
-    return canonical(request, reader.document, slug) or _show_draft(reader, reader.newest)
+    reader = find_reader(request, public_id, may_be_blank=True)
+    if moved := canonical(request, reader.document, slug):
+        return moved
+    if reader.document.is_blank:
+        return _show_withdrawal(reader, reader.document.withdrawals[0])
+    return _show_draft(reader, reader.newest)
 
 
 @require_safe
 def draft(request: Request, public_id: str, number: str) -> HttpResponse:
     """Show a draft as it was issued; to whoever writes it, also the working copy."""
-    reader = find_reader(request, public_id)
+    reader = find_reader(request, public_id, may_be_blank=True)
+    if gone := next((one for one in reader.document.withdrawals if str(one["number"]) == number), None):
+        return _show_withdrawal(reader, gone)
     if (found := reader.find_draft(number)) is None:
         raise Http404
     return _show_draft(reader, found)
+
+
+def _show_withdrawal(reader: Reader, gone: dict[str, Any]) -> HttpResponse:
+    return page(
+        reader.request,
+        "drafting/margins/withdrawn.html",
+        document=reader.document,
+        gone=gone,
+        thread=thread_of(reader.document),
+        is_author=is_author(reader.request.actor, reader.document),
+        mark=record.about(reader.document.urn),
+    )
 
 
 def _show_draft(reader: Reader, shown: Draft) -> HttpResponse:
@@ -50,6 +68,8 @@ def _show_draft(reader: Reader, shown: Draft) -> HttpResponse:
         document=reader.document,
         draft=shown,
         is_newest=is_newest,
+        has_earlier=reader.find_before(shown) is not None,
+        may_withdraw=can_withdraw_draft(reader.request.actor, shown),
         may_comment=is_newest and reader.may_comment,
         margins=margins,
         blocks=blocks,
@@ -103,7 +123,7 @@ def _choose_drafts(reader: Reader, one: str, other: str) -> tuple[Draft, Draft]:
     new = reader.find_draft(other) if other else reader.newest
     if new is None:
         raise Http404
-    old = reader.find_draft(one) if one else reader.find_draft(new.number - 1) or new
+    old = reader.find_draft(one) if one else reader.find_before(new) or new
     if old is None:
         raise Http404
     return (old, new) if old.number <= new.number else (new, old)
