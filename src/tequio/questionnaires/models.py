@@ -162,7 +162,7 @@ class Question(models.Model):
     minimum = models.DecimalField(_("least"), max_digits=18, decimal_places=4, null=True, blank=True)
     maximum = models.DecimalField(_("most"), max_digits=18, decimal_places=4, null=True, blank=True)
     decimals = models.PositiveSmallIntegerField(_("decimals"), default=0)
-    # [{code, label}]: of choices and rankings, the columns of a matrix, the words of some points of a scale.
+    # [{code, label, joins?}]: of choices and rankings, the columns of a matrix, the words of some points of a scale.
     options = models.JSONField(default=list, blank=True)
     has_other = models.BooleanField(_("another answer can be written"), default=False)
     # Of a matrix: [{code, label}].

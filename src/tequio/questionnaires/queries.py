@@ -112,6 +112,12 @@ def version_in_draft(questionnaire: Questionnaire) -> Version | None:
     return drafts.first()
 
 
+def list_published(question: Question) -> list[Question]:
+    """Return a question as each published version asks it, the newest first."""
+    versions = Version.objects.filter(questionnaire__versions=question.version_id, published_at__isnull=False)
+    return list(Question.objects.filter(version__in=versions, code=question.code).order_by("-version__number"))
+
+
 def sections_of(version: Version) -> list[Section]:
     """Return a version's sections with their questions, in order, in two queries."""
     questions = Question.objects.order_by("order", "pk")

@@ -139,3 +139,5 @@ RETENTION_DAYS, LEAST_RETENTION, MOST_RETENTION = 730, 30, 3650
 # How long a question takes to answer: our own estimate, by which an invitation says "about 5 minutes".
 USUAL_SECONDS = 20
 SECONDS = {Kind.LONG: 90, Kind.EVIDENCE: 90, Kind.MATRIX: 60, Kind.RANKING: 45}
+# The key, in an option or a row, of the codes of earlier versions that the results count with it.
+JOINS = "joins"

@@ -81,7 +81,7 @@ class RefusableForm(forms.Form):
         """Put a refusal where it belongs."""
         self.add_error(refusal.field if refusal.field in self.fields else None, refusal.reason)
 
-    def ask_first(self, question: str, answer: str) -> None:
+    def ask_first(self, question: str, answer: Any) -> None:
         """From `clean`: keep the form until a box is ticked under what follows from it. Other words need a new tick."""
         name = f"sure_{hash_text(question)[:8]}"
         self.fields[name] = forms.BooleanField(label=answer, required=False)

@@ -92,7 +92,12 @@ def _find_count(need: Need, chosen: dict[tuple[str, str], int | None], coded: di
 
 def _count_options(results: sums.Results | None) -> dict[tuple[str, str], int | None]:
     tables = [one for one in reversed(results.tables) if one.kind in CHOICES] if results else []
-    return {(table.code, cell.code): cell.count for table in tables for cell in table.cells}
+    return {
+        (table.code, code): cell.count
+        for table in tables
+        for cell in table.cells
+        for code in (cell.code, *cell.former_codes)
+    }
 
 
 def _count_coded(call: Consultation) -> dict[int, int]:

@@ -3,24 +3,22 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Mapping
-from itertools import chain, count
+from collections.abc import Collection, Mapping, Sequence
+from copy import copy
 from typing import Any
 
 from django import forms
 from django.forms import BoundField
-from django.utils.text import slugify
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
 
-from tequio.kit import text as words
 from tequio.kit.policy import Refused
+from tequio.questionnaires.forms.options import NEW, Lines, split_lines
 from tequio.questionnaires.models import Question, Section
 from tequio.questionnaires.vocab import (
     CHOICES,
     MOST_OPTIONS,
     NUMBERS,
-    OTHER,
     TEXTS,
     USUAL_SCALE,
     WITH_OPTIONS,
@@ -126,10 +124,34 @@ class QuestionForm(ValuesForm):
         widget=list_box(4),
     )
 
-    def __init__(self, data: Any = None, *, question: Question | None = None) -> None:
+    def __init__(
+        self, data: Any = None, *, question: Question | None = None, published: Sequence[Question] = ()
+    ) -> None:
+        """`published` is the question in earlier versions, the newest first: of their options nothing is guessed."""
         self.question = question
         ends = dict(zip(("lowest", "highest"), USUAL_SCALE, strict=True))
         super().__init__(data, initial=ends | (_initial_values(question) if question else {}))
+        draft = question if question and question.kind != Kind.SCALE else Question()
+        same = [one for one in published if one.kind == draft.kind == self["kind"].value()]
+        self.boxes = {
+            name: Lines(name, self[name].value() or "", getattr(draft, name), [getattr(one, name) for one in same])
+            for name in ("rows", "options")
+        }
+        guessed = {name: code for box in self.boxes.values() for name, code in box.guess_answers().items()}
+        self.has_doubts = bool(same) and any(name not in self.data for name in guessed)
+        self.answers = guessed | (dict(self.data.items()) if same else {})
+        if same:
+            self._ask_about_lines(guessed)
+
+    def _ask_about_lines(self, guessed: Mapping[str, str]) -> None:
+        """Put the doubts first, each with its guess, and under each box how to count what it no longer has."""
+        fields = {name: field for box in self.boxes.values() for name, field in box.ask_doubts() if self.is_bound}
+        for name, field in self.fields.items():
+            fields[name] = field
+            fields.update(self.boxes[name].ask_joins() if name in self.boxes else ())
+        self.fields, self.data = fields, copy(self.data)
+        for name, code in guessed.items():
+            self.data.setdefault(name, code)  # type: ignore[attr-defined]
 
     def clean_decimals(self) -> int:
         """Nothing means none."""
@@ -137,17 +159,23 @@ class QuestionForm(ValuesForm):
 
     def clean_options(self) -> list[dict[str, str]]:
         """Give each line a code; an option that was there keeps its own, so that answers compare."""
-        old = self.question.labels if self.question and self.question.kind != Kind.SCALE else {}
-        return _code_lines(self.cleaned_data["options"], old)
+        return self.boxes["options"].list_coded(self.answers)
 
     def clean_rows(self) -> list[dict[str, str]]:
         """As with options."""
-        return _code_lines(self.cleaned_data["rows"], self.question.row_labels if self.question else {})
+        return self.boxes["rows"].list_coded(self.answers)
 
     def clean(self) -> dict[str, Any]:
         """Put what a scale or a ranking says where a question keeps it."""
         super().clean()
         said = self.cleaned_data
+        if self.has_doubts:
+            self.error_title = gettext("Nothing was saved yet: confirm this first.")
+            self.add_error(None, _("This question is published with other words. Say what each changed line is."))
+        for box in self.boxes.values():
+            chosen = [said[name] for name in box.doubts if said.get(name, NEW) != NEW]
+            if len(set(chosen)) < len(chosen):
+                self.add_error(box.name, _("Two lines cannot both take the place of the same one."))
         if said.get("kind") == Kind.RANKING:
             said |= {"minimum": None, "maximum": said.get("places"), "unit": ""}
         if said.get("kind") == Kind.SCALE and not self.errors:
@@ -187,30 +215,9 @@ def _initial_values(question: Question) -> dict[str, Any]:
     return values | {"options": "\n".join(question.labels.values()), "rows": "\n".join(question.row_labels.values())}
 
 
-def _split_lines(typed: str) -> list[str]:
-    return [line for line in map(words.tidy, typed.splitlines()) if line]
-
-
-def _code_lines(typed: str, old: Mapping[str, str]) -> list[dict[str, str]]:
-    """Give each line a code of its own: the one that it had, though its case or accents were mended."""
-    lines = _split_lines(typed)[: MOST_OPTIONS + 1]  # one too many is enough to be refused
-    codes = {label: code for code, label in old.items() if label in lines}
-    mended = {words.fold(label): code for code, label in old.items() if label not in codes}
-    for line in lines:
-        if line not in codes and words.fold(line) in mended:
-            codes[line] = mended.pop(words.fold(line))
-    for line in lines:
-        if line not in codes:
-            stem, taken = slugify(line)[:40] or "o", {OTHER, *codes.values()}
-            twins = [code for label, code in codes.items() if label.casefold().split() == line.casefold().split()]
-            free = (code for code in chain([stem], (f"{stem}-{n}" for n in count(2))) if code not in taken)
-            codes[line] = next(chain(twins, free))  # two with one code are refused
-    return [{"code": codes[line], "label": line} for line in lines]
-
-
 def _read_points(typed: str, points: range) -> list[dict[str, str]] | None:
     """Read lines that begin with their number, or name both ends, or every point; None for anything else."""
-    lines = _split_lines(typed)
+    lines = split_lines(typed)
     numbered = [found for line in lines if (found := _POINT.fullmatch(line))]
     if len(numbered) == len(lines):
         return [{"code": str(int(found[1])), "label": found[2]} for found in numbered]

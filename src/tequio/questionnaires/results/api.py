@@ -22,6 +22,7 @@ class ResultCellOut(Schema):
 
     code: str = Field(description="Code of the option, or where its band of values begins")
     label: str = Field(description="Its words")
+    former_labels: list[str] = Field(description="Its other words in earlier versions, whose answers it counts too")
     count: int | None = Field(description="How many gave it, or put it first in a ranking; null where it is withheld")
     mean_place: Decimal | None = Field(description="In a ranking; whoever left it out put it last. Null if rounded")
     mean_place_low: Decimal | None = Field(description="The best that it can be, where counts are rounded")
@@ -38,6 +39,8 @@ class ResultTableOut(Schema):
     kind: Annotated[Kind, code_schema(Kind)] = Field(description="What it takes")
     text: str = Field(description="The question, as its newest version asks it")
     row: str = Field(description="The words of the row, in a matrix")
+    former_texts: list[str] = Field(description="The other words of the question in earlier versions")
+    former_rows: list[str] = Field(description="Those of the row")
     row_code: str = Field(description="Its code")
     versions: list[int] = Field(description="The versions whose answers are counted together")
     is_conditional: bool = Field(description="Whether only some were asked")

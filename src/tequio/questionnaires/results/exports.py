@@ -58,6 +58,9 @@ RESULT_FIELDS = (
     ),
     column("mean_low", "decimal", "Promedio mínimo posible, si hay redondeo", "Lowest possible mean, if rounded"),
     column("mean_high", "decimal", "Promedio máximo posible, si hay redondeo", "Highest possible mean, if rounded"),
+    column("former_answer", "text", "Cómo decía la respuesta en versiones anteriores", "How the answer read before"),
+    column("former_row", "text", "Cómo decía el renglón en versiones anteriores", "How the row read before"),
+    column("former_question", "text", "Cómo decía la pregunta en versiones anteriores", "How the question read before"),
 )
 
 
@@ -70,7 +73,7 @@ def list_results(results: Results) -> Iterator[dict[str, Any]]:
             yield row | {"is_withheld": table.answered is None}
         for cell in table.cells:
             said = {"option": cell.code, "answer": cell.label, "count": cell.count, "is_withheld": cell.count is None}
-            yield row | said | describe_share(cell)
+            yield row | said | describe_share(cell) | {"former_answer": " / ".join(cell.former_labels)}
 
 
 def describe_share(cell: Cell) -> dict[str, Any]:
@@ -88,4 +91,5 @@ def describe_mean(table: Table) -> dict[str, Any]:
 
 def _describe_table(table: Table) -> dict[str, Any]:
     asked = {"code": table.code, "question": table.text, "kind": table.kind, "versions": table.versions}
+    asked |= {"former_row": " / ".join(table.former_rows), "former_question": " / ".join(table.former_texts)}
     return asked | {"row": table.row, "answered": table.answered} | describe_mean(table)

@@ -20,7 +20,7 @@ from tequio.questionnaires import actions, languages, policies, queries
 from tequio.questionnaires.forms import PlaceForm, QuestionForm, QuestionnaireForm, SectionForm
 from tequio.questionnaires.forms.saying import quote_questions
 from tequio.questionnaires.lists import QUESTIONNAIRES
-from tequio.questionnaires.models import Questionnaire, Section, Version
+from tequio.questionnaires.models import Question, Questionnaire, Section, Version
 from tequio.questionnaires.views.asked import question_of, questionnaire_to_edit, section_of, version_to_edit
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
@@ -99,12 +99,12 @@ def question(request: Request, public_id: str, section_id: int = 0, question_id:
     version = version_to_edit(request, public_id)
     old = question_of(version, question_id) if question_id else None
     into = old.section if old else section_of(version, section_id)
-    form = QuestionForm(posted(request), question=old)
+    form = QuestionForm(posted(request), question=old, published=queries.list_published(old) if old else ())
     if form.is_valid():
         with form.showing_refusals():
             by: dict[str, Any] = {"actor": request.actor, "at": clock.now()}
             made = actions.save_question(section=into, question=old, **form.arguments, **by)
-            if old and made.translations and (made.text, made.help) != (old.text, old.help):
+            if old and made.translations and _list_words(made) != _list_words(old):
                 messages.warning(
                     request, _("This question is translated: see that its translations still say the same.")
                 )
@@ -159,6 +159,10 @@ def change_state(request: Request, public_id: str, to: str) -> HttpResponse:
         else:
             actions.reopen_questionnaire(questionnaire=found, **by)
     return _return_to_editor(found)
+
+
+def _list_words(question: Question) -> tuple[Any, ...]:
+    return question.text, question.help, question.labels, question.row_labels
 
 
 def _describe_draft(version: Version) -> dict[str, Any]:

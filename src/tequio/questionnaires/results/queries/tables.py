@@ -17,8 +17,9 @@ from tequio.kit.bounds import Bounds, bound_count, bound_mean, bound_shares
 from tequio.kit.suppression import LEAST
 from tequio.questionnaires.models import Question
 from tequio.questionnaires.results.queries.counting import OPEN_ENDED, name_question
+from tequio.questionnaires.results.queries.joins import join_options
 from tequio.questionnaires.results.vocab import ANSWERED, IN_WORDS, MOST_ROWS, REST, SUM
-from tequio.questionnaires.vocab import DATES, MOST_DECIMALS, NUMBERS, OTHER, Kind
+from tequio.questionnaires.vocab import DATES, JOINS, MOST_DECIMALS, NUMBERS, OTHER, Kind
 from tequio.web.bars import Bar, make_bars, make_share_bar
 from tequio.web.templatetags.tequio import mean_range
 
@@ -35,12 +36,15 @@ class Cell:
     mean_place: Decimal | None = None  # only of exact counts, as a table's `mean`
     place_bounds: Bounds | None = None
     share: Bounds | None = None  # of those who answered
+    former_labels: tuple[str, ...] = ()  # how earlier versions worded it, the newest first
+    former_codes: tuple[str, ...] = ()  # of the options that are counted with it
 
     @property
     def note(self) -> str:
-        """Its mean place, in words."""
+        """Its mean place, and how it read before, in words."""
         place = mean_range(self.place_bounds) if self.place_bounds else self.mean_place
-        return _("Mean position: %(place)s") % {"place": place} if place else ""
+        said = _("Mean position: %(place)s") % {"place": place} if place else ""
+        return " · ".join(filter(None, [said, _say_former(self.former_labels)]))
 
 
 @dataclass(frozen=True)
@@ -62,6 +66,18 @@ class Table:
     unit: str = ""
     mean_bounds: Bounds | None = None
     is_exact: bool = True
+    former_texts: tuple[str, ...] = ()
+    former_rows: tuple[str, ...] = ()
+
+    @property
+    def text_note(self) -> str:
+        """How its question read before, in words."""
+        return _say_former(self.former_texts)
+
+    @property
+    def row_note(self) -> str:
+        """How its row read before."""
+        return _say_former(self.former_rows)
 
     @property
     def heading(self) -> str:
@@ -91,6 +107,7 @@ def lay_tables(
 
     `least` is what the teller rounds to, and `counted` the published number of responses.
     """
+    questions, counts = join_options(questions, counts)
     alike: dict[str, list[Question]] = {}
     for question in questions:
         alike.setdefault(name_question(question), []).append(question)
@@ -110,6 +127,7 @@ def lay_tables(
             answered=tell(ANSWERED, cells[ANSWERED]),
             unit=question.unit,
             is_exact=is_exact,
+            former_texts=_list_former(one.text for one in same),
         )
         laid = _Laying(same, name, cells, tell, is_exact).fill_table(table)
         tables += (_add_bounds(one, question, 1 if is_exact else least, counted) for one in laid)
@@ -153,9 +171,11 @@ class _Laying:
     def fill_table(self, table: Table) -> Iterator[Table]:
         question = self.same[0]
         if question.kind == Kind.MATRIX:
-            for code, label in _join_labels(one.row_labels for one in self.same).items():
+            rows = [one.row_labels for one in self.same]
+            for code, label in _join_labels(rows).items():
                 answered = self.tell(ANSWERED, self.counts[f"{code}:{ANSWERED}"])
-                yield replace(table, row=label, row_code=code, answered=answered, cells=self._list_cells(f"{code}:"))
+                row = replace(table, row=label, row_code=code, answered=answered, cells=self._list_cells(f"{code}:"))
+                yield replace(row, former_rows=_list_former(each.get(code) for each in rows))
         elif question.kind == Kind.RANKING:
             cells = [replace(one, mean_place=self._find_place(one.code, table.answered)) for one in self._list_cells()]
             cells.sort(key=lambda one: (one.mean_place is None, one.mean_place or 0))
@@ -172,14 +192,28 @@ class _Laying:
 
     def _list_cells(self, row: str = "") -> list[Cell]:
         """List every option, chosen or not: a list of the chosen ones would betray them."""
-        question, labels = self.same[0], _join_labels(one.labels for one in self.same)
+        versions = [one.labels for one in self.same]
+        question, labels = self.same[0], _join_labels(versions)
         if question.kind == Kind.YES_NO:
             labels = {"yes": _("Yes"), "no": _("No")}
         elif question.kind == Kind.SCALE:
             labels = {str(n): f"{n} · {labels[str(n)]}" if labels.get(str(n)) else str(n) for n in question.points}
         elif any(one.has_other for one in self.same):
             labels.setdefault(OTHER, _("Another answer"))
-        return [Cell(code, said, self._tell_cell(row + code, self.counts[row + code])) for code, said in labels.items()]
+        cells = (
+            Cell(code, said, self._tell_cell(row + code, self.counts[row + code])) for code, said in labels.items()
+        )
+        joins = {
+            one["code"]: tuple(code for code in one.get(JOINS, ()) if code not in labels) for one in question.options
+        }
+        return [
+            replace(
+                one,
+                former_labels=_list_former(each.get(one.code) for each in versions),
+                former_codes=joins.get(one.code, ()),
+            )
+            for one in cells
+        ]
 
     def _list_bands(self) -> list[Cell]:
         """List the bands of numbers, days or places that are told; all others stand together in the last row."""
@@ -223,6 +257,15 @@ def _join_labels(versions: Iterable[Mapping[str, str]]) -> dict[str, str]:
     for said in versions:
         labels |= {code: label for code, label in said.items() if code not in labels}
     return labels
+
+
+def _list_former(wordings: Iterable[str | None]) -> tuple[str, ...]:
+    """Return the other words of something, given those of each version, the newest first."""
+    return tuple(dict.fromkeys(filter(None, wordings)))[1:]
+
+
+def _say_former(wordings: Sequence[str]) -> str:
+    return _("It read before: “%(words)s”") % {"words": " / ".join(wordings)} if wordings else ""
 
 
 def _say_band(question: Question, cell: str) -> str:
