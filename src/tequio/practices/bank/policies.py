@@ -89,3 +89,10 @@ def can_accept_copy(actor: Actor, copy: PracticeCopy) -> Decision:
     """The same, but nobody counts what she told, nor the copies of her own institution's practice."""
     bodies = [one.current_id for one in (copy.sheet.institution, copy.sheet.answerer) if one]
     return can_keep_copies(actor, copy.sheet) and can_judge(actor, by=copy.sender_id, bodies=bodies, since=copy.told_on)
+
+
+def can_change_award(actor: Actor, sheet: PracticeSheet) -> Decision:
+    """The convener of the call that it came from, with an addendum to the ruling."""
+    if sheet.application is None:
+        return no(_("This application does not compete."))
+    return is_in_bank(sheet) and can_run_call(actor, sheet.application.call)

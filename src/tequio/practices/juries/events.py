@@ -115,3 +115,18 @@ class RubricApproved(Fact):
 
     rubric: str
     text: str
+
+
+class ConflictFound(Fact):
+    """A conflict of a sealed `seat` with an `application` was pointed out or, as `what` says, its score set aside."""
+
+    name = "practices.conflict-found"
+    topic = Topic.ASSESSMENTS
+    sentence = _("%(actor)s declared a conflict in a sealed ballot. %(what)s.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"what": dict(Amendment.choices)}
+    shown = SHOWN
+
+    what: str
+    seat: str
+    application: str
+    text: str

@@ -147,6 +147,33 @@ class ConflictsForm(RefusableForm):
         }
 
 
+class ChallengeForm(RefusableForm):
+    """Which sealed score has a conflict."""
+
+    seat = forms.TypedChoiceField(label=_("Member who has the conflict"))
+    application = forms.TypedChoiceField(label=_("With which application"))
+
+    def __init__(self, data: Any, jury: Jury, offered: Sequence[Application], own: Juror | None) -> None:
+        super().__init__(data, initial={"seat": own.seat.public_id if own else ""})
+        sealed = [one for one in jury.seats.all() if one.is_sealed]
+        choices: dict[str, Any] = {"seat": (sealed, str), "application": (offered, name_candidate)}
+        for name, (rows, label) in choices.items():
+            field: Any = self.fields[name]
+            field.choices = [("", _("Choose one…")), *((one.public_id, label(one)) for one in rows)]
+            field.coerce = {one.public_id: one for one in rows}.get
+
+
+class LateConflictForm(RefusableForm):
+    """What that conflict is."""
+
+    reason = forms.CharField(
+        label=_("What the conflict is"),
+        help_text=_("It is public at once, and for ever. Name no person."),
+        max_length=LONGEST_WORDS,
+        widget=forms.Textarea(attrs={"rows": 3}),
+    )
+
+
 class RubricForm(RefusableForm):
     """A proposed rubric; it begins as the newest proposal."""
 

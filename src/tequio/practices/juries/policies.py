@@ -154,3 +154,31 @@ def can_make_second_call(actor: Actor, jury: Jury, at: datetime) -> Decision:
     if not queries.suffice(jury, sealed, on_second_call=True):
         return no(_("Not even half of the ballots, or of the scores, are in. Replace whoever has not sealed."))
     return YES
+
+
+def can_find_conflicts(actor: Actor, jury: Jury) -> Decision:
+    """Speak of a conflict in a sealed ballot, also after the ruling: the jurors who take part, and the convener."""
+    member = queries.member_of(actor, jury)
+    allowed = has_declared(actor, jury) if member and not member.seat.is_absent else can_run_call(actor, jury.call)
+    if allowed and jury.call.state == CallState.CANCELLED:
+        return is_unsettled(jury.call)
+    if allowed and not any(one.is_sealed for one in jury.seats.all()):
+        return no(_("No ballot is sealed yet: each juror can still correct their declaration."))
+    return allowed
+
+
+def can_declare_late_conflict(actor: Actor, challenge: queries.Challenge) -> Decision:
+    """Each of them once, of a score that counts; no juror of an application with which they have a conflict."""
+    seat, voice = challenge.seat, queries.find_voice(actor, challenge)
+    if not (allowed := can_find_conflicts(actor, seat.jury)):
+        return allowed
+    competes = admitted_to(seat.jury.call).filter(pk=challenge.application.pk).exists()
+    if not (competes and seat.is_sealed and seat in challenge.impartial):
+        return no(_("That member has no sealed score of this application that counts."))
+    if not (voice or can_run_call(actor, seat.jury.call)):
+        return no(_("You have a conflict of interest with this application: the others judge it."))
+    if (voice.urn in challenge.voices) if voice else challenge.voices:
+        return no(
+            _("This conflict was pointed out already. It waits for its juror, or for the majority of the others.")
+        )
+    return YES

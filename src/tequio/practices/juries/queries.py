@@ -24,7 +24,7 @@ from tequio.practices.applications.models import Application
 from tequio.practices.applications.queries import admitted_to, applications, bodies_of
 from tequio.practices.applications.vocab import ApplicationState
 from tequio.practices.juries.models import Juror, Jury, JuryMotion, JurySeat
-from tequio.practices.juries.vocab import WAIT_DAYS, Amendment, Stage
+from tequio.practices.juries.vocab import LEAST_VOICES, WAIT_DAYS, Amendment, Stage
 from tequio.practices.models import Call
 from tequio.practices.queries import lock_call
 from tequio.record import queries as record
@@ -161,9 +161,71 @@ def find_own_work(jury: Jury, found: Collection[Application]) -> dict[int, set[s
 
 
 def find_conflicts(jury: Jury, found: Collection[Application]) -> dict[int, set[str]]:
-    """Return what each seat does not score: its own work and what it declared; once sealed, as it stood then."""
-    own = find_own_work(jury, found)
-    return {one.pk: {*one.member.conflicts, *(() if one.is_sealed else own[one.pk])} for one in jury.seats.all()}
+    """Return what each seat does not score: its own work and what it declared; once sealed, as it stood then.
+
+    To that comes what was set aside since.
+    """
+    own, late = find_own_work(jury, found), list_amendments(jury, Amendment.SET_ASIDE)
+    return {
+        one.pk: {*one.member.conflicts, *(() if one.is_sealed else own[one.pk])}
+        | {it["application"] for it in late if it["seat"] == one.urn}
+        for one in jury.seats.all()
+    }
+
+
+def split_set_aside(jury: Jury) -> tuple[list[dict[str, str]], list[dict[str, str]]]:
+    """Return the scores set aside that the results leave out, and those that wait for an addendum to the ruling."""
+    counted: list[dict[str, str]] = []
+    waiting: list[dict[str, str]] = []
+    for one in list_amendments(jury, Amendment.SET_ASIDE, Amendment.ADDENDUM):
+        if one["what"] == Amendment.ADDENDUM:
+            counted, waiting = counted + waiting, []
+        else:
+            (waiting if one["stage"] == Stage.PUBLISHED else counted).append(one)
+    return counted, waiting
+
+
+@dataclass(frozen=True)
+class Challenge:
+    """How the question stands whether a seat has a conflict with an application that it scored."""
+
+    seat: JurySeat
+    application: Application
+    # The seats without a conflict with it, its own too; and who pointed it out: seats by urn, the convener as "".
+    impartial: Sequence[JurySeat]
+    voices: Collection[str]
+
+    @property
+    def others(self) -> list[JurySeat]:
+        """Who else judges the application."""
+        return [one for one in self.impartial if one != self.seat]
+
+    @property
+    def majority(self) -> int:
+        """How many of them it takes to set the score aside."""
+        return max(LEAST_VOICES, len(self.others) // 2 + 1)
+
+    def is_carried_by(self, seat: JurySeat | None) -> bool:
+        """Tell whether the word of a seat sets the score aside. That of the convener, who has none, never does."""
+        backing = [one for one in self.others if one == seat or one.urn in self.voices]
+        return seat is not None and (seat == self.seat or len(backing) >= self.majority)
+
+
+def read_challenge(seat: JurySeat, application: Application) -> Challenge:
+    """Return how that question stands."""
+    jury, about = seat.jury, (seat.urn, application.urn)
+    conflicts = find_conflicts(jury, [application])
+    impartial = [one for one in jury.seats.all() if not one.is_absent and application.urn not in conflicts[one.pk]]
+    raised = [
+        one["by"] for one in list_amendments(jury, Amendment.RAISED) if (one["seat"], one["application"]) == about
+    ]
+    return Challenge(seat, application, impartial, raised)
+
+
+def find_voice(actor: Actor, challenge: Challenge) -> JurySeat | None:
+    """Return the seat from which somebody speaks on it, if they judge that application."""
+    member = member_of(actor, challenge.seat.jury)
+    return member.seat if member and member.seat in challenge.impartial else None
 
 
 def list_to_admit(seat: JurySeat) -> list[Application]:

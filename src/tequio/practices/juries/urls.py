@@ -28,6 +28,7 @@ urlpatterns = [
     re_path(rf"{_SEAT}/ausencia/$", forming.note_absence, name="jury_absence"),
     re_path(rf"{JURY_ROUTE}/segunda-convocatoria/$", forming.make_second_call, name="jury_second_call"),
     re_path(rf"{JURY_ROUTE}/conflictos/$", sitting.declare_conflicts, name="jury_conflicts"),
+    re_path(rf"{JURY_ROUTE}/conflicto-tras-sellar/$", sitting.declare_late_conflict, name="jury_late_conflict"),
     re_path(rf"{JURY_ROUTE}/rubrica/$", sitting.propose_rubric, name="jury_rubric"),
     re_path(rf"{JURY_ROUTE}/rubrica/(?P<number>[0-9]{{1,9}})/$", sitting.vote_rubric, name="jury_vote"),
 ]

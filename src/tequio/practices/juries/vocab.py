@@ -44,6 +44,9 @@ class Amendment(models.TextChoices):
     ABSENT = "absent", _("An absence was noted")
     SECOND_CALL = "second-call", _("The jury goes on, on second call, without a ballot")
     UNSIGNED = "unsigned", _("The ruling was published without a signature")
+    RAISED = "conflict-raised", _("A conflict of interest was pointed out")
+    SET_ASIDE = "set-aside", _("A score was set aside for a conflict of interest")
+    ADDENDUM = "addendum", _("An addendum to the ruling was published")
 
 
 class Matter(models.TextChoices):
@@ -70,6 +73,7 @@ MOST_SEATS = 25
 LONGEST_LINE = 160
 LONGEST_WORDS = 2000
 KEPT_DAYS = 365  # who sat in a jury, and their private words, after the last day to score
+LEAST_VOICES = 2  # of other jurors, to set aside a score whose own juror does not
 WAIT_DAYS = 10  # for a ballot past the last day, for a vote to close and for a signature, before fewer are enough
 TIE_DAYS = 7  # that a jury has to break a tie, before any of its members may draw lots
 STALLED_DAYS = 60  # after the last day to score, from which a call whose scores are not final may be cancelled

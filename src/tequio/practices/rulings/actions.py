@@ -1,7 +1,8 @@
-"""Every change of a ruling. Each locks the call first. None takes a published one back: there is no appeal."""
+"""Every change of a ruling. Each locks the call first. A published one changes only by an addendum."""
 
 from __future__ import annotations
 
+import json
 from datetime import date, datetime
 
 from django.conf import settings
@@ -11,6 +12,8 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing.models import Instrument
+from tequio.formalities.signing.queries import read_pdf
+from tequio.formalities.signing.vocab import InstrumentState
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.locking import reload_row
@@ -21,7 +24,8 @@ from tequio.practices.applications.queries import admitted_to, find_altered
 from tequio.practices.bank import actions as bank
 from tequio.practices.bank.policies import can_enter_application
 from tequio.practices.checks import take_words
-from tequio.practices.juries.actions import note_missing_signatures
+from tequio.practices.juries.actions import note_addendum, note_missing_signatures
+from tequio.practices.juries.vocab import Amendment
 from tequio.practices.models import Call
 from tequio.practices.queries import lock_call
 from tequio.practices.rulings import events, exports, policies, queries
@@ -37,7 +41,9 @@ def freeze_ruling(*, call: Call, city: str, actor: Actor, at: datetime) -> Rulin
     call = lock_call(call)
     require(policies.can_freeze_ruling(actor, call))
     _refuse_altered(call)
-    ruling = Ruling.objects.filter(call=call).first() or Ruling()
+    ruling = Ruling.objects.filter(call=call).select_related("instrument").first() or Ruling()
+    if ruling.pk:
+        _void_outdated(ruling.instrument, actor, at)
     ruling.call = call
     ruling.text = queries.write_ruling(
         ruling, city=take_words("city", city, is_needed=True), on=call.on_its_clock(at).date()
@@ -89,6 +95,61 @@ def publish_ruling(*, ruling: Ruling, reason: str = "", actor: Actor, at: dateti
 
 
 @transaction.atomic
+def freeze_addendum(*, ruling: Ruling, city: str, actor: Actor, at: datetime) -> Ruling:
+    """Write the recount without the scores that were set aside since the ruling, and put it to those who scored."""
+    call = lock_call(ruling.call)
+    ruling = reload_row(queries.rulings(), ruling.pk)
+    require(policies.can_freeze_addendum(actor, ruling))
+    _refuse_altered_ruling(ruling)
+    if ruling.addendum:
+        _void_outdated(ruling.addendum, actor, at)
+    city = take_words("city", city, is_needed=True)
+    ruling.addendum_text = queries.write_addendum(ruling, city=city, on=call.on_its_clock(at).date())
+    with translation.override(settings.LANGUAGE_CODE):
+        act, signers = exports.build_addendum(ruling), list_signers(call)
+        pdf = typeset.pdf(act)
+    ruling.addendum = signing.freeze_instrument(
+        jurisdiction=call.jurisdiction,
+        about=ruling.urn,
+        title=act.title,
+        pdf=pdf,
+        signatories=signers,
+        is_public=False,
+        actor=actor,
+        at=at,
+    )
+    ruling.save()
+    audit(events.RulingFrozen(**ruling.chain, after={"addendum": ruling.addendum.sha256}), actor=actor, at=at)
+    return ruling
+
+
+@transaction.atomic
+def publish_addendum(*, ruling: Ruling, reason: str = "", actor: Actor, at: datetime) -> Ruling:
+    """Let a signed recount hold, also in diplomas and in the bank. It takes a `reason` if half or more did not sign."""
+    call = lock_call(ruling.call)
+    ruling = reload_row(queries.rulings(), ruling.pk)
+    require(policies.can_publish_addendum(actor, ruling))
+    _refuse_altered_ruling(ruling)
+    act, told = reload_row(Instrument.objects, ruling.addendum_id), json.loads(ruling.addendum_text)
+    is_signed = hash_text(ruling.addendum_text).encode() in read_pdf(act.pdf)
+    if not is_signed or told["ranking"] != queries.recount_ruling(ruling)["ranking"]:
+        raise Refused(None, _("The results kept here are not those that the jury signed."))
+    _note_missing(ruling, act, reason, actor, at)
+    day = call.on_its_clock(at).date().isoformat()
+    ruling.addenda.append({"published_on": day, "instrument": act.urn, "act_sha256": act.sha256, "text": told})
+    ruling.addendum, ruling.addendum_text = None, ""
+    ruling.save()
+    record(events.RulingAmended(**ruling.chain, **queries.cite_addenda(ruling.addenda)), actor=actor, at=at)
+    signing.publish_instrument(instrument=act, actor=actor, at=at)
+    note_addendum(jury=call.jury, reason=act.title, actor=actor, at=at)
+    awards = {one["application"]: one for one in told["awards"]}
+    for urn, sheet in queries.find_sheets(call).items():
+        won = awards.get(urn, {"award": "", "prize": None})
+        bank.change_award(sheet=sheet, award=won["award"], prize=won["prize"], reason=act.title, actor=actor, at=at)
+    return ruling
+
+
+@transaction.atomic
 def set_ceremony(*, ruling: Ruling, ceremony: str, ceremony_on: date, venue: str, actor: Actor, at: datetime) -> Ruling:
     """Say in which event, when and where the diplomas are handed over; the same again changes nothing."""
     lock_call(ruling.call)
@@ -107,6 +168,18 @@ def set_ceremony(*, ruling: Ruling, ceremony: str, ceremony_on: date, venue: str
     )
     record(fact, actor=actor, at=at)
     return ruling
+
+
+def _void_outdated(act: Instrument, actor: Actor, at: datetime) -> None:
+    if act.state == InstrumentState.OPEN:
+        with translation.override(settings.LANGUAGE_CODE):
+            reason = str(Amendment.SET_ASIDE.label)
+        signing.void_instrument(instrument=act, reason=reason, actor=actor, at=at)
+
+
+def _refuse_altered_ruling(ruling: Ruling) -> None:
+    if not queries.is_as_recorded(ruling):
+        raise Refused(None, _("The results kept here are not those that the jury signed."))
 
 
 def _note_missing(ruling: Ruling, act: Instrument, reason: str, actor: Actor, at: datetime) -> None:

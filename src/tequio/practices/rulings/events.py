@@ -36,6 +36,18 @@ class RulingPublished(Fact):
     act: str
 
 
+class RulingAmended(Fact):
+    """A signed addendum changed the results. `addenda` is the SHA-256 of all so far, and `act` that of its PDF."""
+
+    name = "practices.ruling-amended"
+    topic = Topic.ASSESSMENTS
+    sentence = _("%(actor)s published an addendum to the results of a call for practices.")
+    shown = (Shown("rulings", cites={"addenda": "addenda"}),)
+
+    addenda: str
+    act: str
+
+
 class CeremonySet(Fact):
     """The diplomas are handed over on a day; `event` and `venue` are the SHA-256 of their names."""
 

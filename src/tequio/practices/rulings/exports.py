@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Mapping
 from datetime import date
@@ -18,6 +19,7 @@ from tequio.kit.days import spell_day, write_digits
 from tequio.paper.diploma import Diploma
 from tequio.paper.writing import Block, Heading, Items, Letterhead, Paper, Paragraph, Signatures, table
 from tequio.practices.bank.models import name_award
+from tequio.practices.bank.vocab import Award
 from tequio.practices.juries.vocab import Amendment, Matter
 from tequio.practices.rulings import queries
 from tequio.practices.rulings.models import Ruling
@@ -29,7 +31,6 @@ def build_act(ruling: Ruling, *, is_draft: bool = False) -> Paper:
     """Lay out the act: what came before, who judged and how, what is resolved, and who signs."""
     told, digest = ruling.document, hash_text(ruling.text)
     opening = _("In %(city)s, on %(day)s, the jury of “%(title)s” issues this ruling. Convener: %(convener)s.")
-    signers = tuple((one["post"] or _("Member of the jury"), one["name"]) for one in told["seats"] if one["digest"])
     blocks = (
         Paragraph(opening % {**told, "day": _spell_ruled(told)}, "lede"),
         *_tell_background(told),
@@ -38,7 +39,7 @@ def build_act(ruling: Ruling, *, is_draft: bool = False) -> Paper:
         Heading(_("V. The jury resolves")),
         Items(tuple(_list_resolutions(told)), is_numbered=True),
         Paragraph(_("Having read this ruling, the members who scored sign it. Its signature sheet says how and when.")),
-        Signatures(signers),
+        _list_signatures(told),
         *_list_digests(told, digest),
     )
     return Paper(
@@ -52,6 +53,66 @@ def build_act(ruling: Ruling, *, is_draft: bool = False) -> Paper:
         letterhead=Letterhead(told["convener"], write_digits(told["ruled_on"])),
         address="" if is_draft else settings.BASE_URL + ruling.get_absolute_url(),
     )
+
+
+def build_addendum(ruling: Ruling) -> Paper:
+    """Lay out the addendum that waits: which scores were set aside, what that changes, and what holds instead."""
+    told, digest = ruling.document | json.loads(ruling.addendum_text), hash_text(ruling.addendum_text)
+    opening = _(
+        "In %(city)s, on %(day)s, the jury of “%(title)s” amends its ruling of %(first)s, which stands in all else."
+    )
+    cited = [(_("Ruling: %(title)s") % told, told["ruling"]["act"]), (_("Data of this ruling (JSON)"), digest)]
+    blocks: tuple[Block, ...] = (
+        Paragraph(opening % {**told, "day": _spell_ruled(told), "first": _spell_ruled(ruling.document)}, "lede"),
+        Heading(_("Scores set aside")),
+        *map(Paragraph, list_recount(told)),
+        Heading(_("Recognised practices")),
+        Items((*_list_awards(told), *list_voids(told)), is_numbered=True),
+        _list_signatures(told),
+        table((_("Document"), "SHA-256"), cited, (1, 1.9)),
+    )
+    return Paper(
+        _("Addendum %(number)s to the ruling: %(title)s") % told,
+        get_language(),
+        told["ruled_on"],
+        header=told["title"],
+        footer=ruling.urn,
+        keywords=(digest,),
+        blocks=blocks,
+        letterhead=Letterhead(told["convener"], write_digits(told["ruled_on"])),
+        address=settings.BASE_URL + ruling.get_absolute_url(),
+    )
+
+
+def _list_signatures(told: Told) -> Signatures:
+    seats = [one for one in told["seats"] if one["digest"]]
+    return Signatures(tuple((one["post"] or _("Member of the jury"), one["name"]) for one in seats))
+
+
+def list_recount(told: Told) -> list[str]:
+    """Say which scores were set aside and why, and of each application that moved, where it stood and stands."""
+    if not told.get("set_aside"):
+        return []
+    names = {one["id"]: one["name"] for one in told["seats"]}
+    aside = _("On %(day)s a score of %(folio)s was set aside: that of %(seat)s. The conflict: %(reason)s")
+    said = [aside % {**one, "day": write_digits(one["on"]), "seat": names[one["seat"]]} for one in told["set_aside"]]
+    moved = [
+        _("%(folio)s. Before: %(before)s. After the recount: %(after)s.")
+        % {"folio": told["folios"][one["application"]], **{it: _tell_placing(one[it]) for it in ("before", "after")}}
+        for one in told["changes"]
+    ]
+    lots = _("The recount left a tie, which lots broke in this order: %(order)s.")
+    drawn = [lots % {"order": _name_folios(told, one)} for one in told.get("lots", ())]
+    return [*said, *(moved or [_("The recount changes no points and no place.")]), *drawn]
+
+
+def _tell_placing(row: Told | None) -> str:
+    if row is None:
+        return _("no score is left, so it has no place")
+    honour = (
+        _("Tied for an award") if row["waits"] else name_award(Award.MENTION if row["is_mention"] else "", row["prize"])
+    )
+    return ", ".join(filter(None, (_("%(points)s points, position %(rank)s") % row, honour)))
 
 
 def is_text_of_act(ruling: Ruling) -> bool:
@@ -104,9 +165,10 @@ def _tell_jury(told: Told) -> Iterator[Block]:
     yield table((_("Institution"), _("Part taken"), _("Did not score, for a conflict")), rows, (3, 1.4, 1.6))
     names = {one["institution"]: f" ({one['name']})" for one in seats}
     for one in told["amendments"]:
+        folio = f", {one['folio']}" if "folio" in one else ""
         yield Paragraph(
             f"{write_digits(one['on'])}. {Amendment(one['what']).label}"
-            f"{names.get(one['institution'], '')}: {one['reason']}"
+            f"{names.get(one['institution'], '')}{folio}: {one['reason']}"
         )
 
 
@@ -149,7 +211,7 @@ def _tell_scoring(told: Told) -> Iterator[Block]:
             rows,
             (1, 1, 1.3, 1.6, 2),
         )
-    yield from map(Paragraph, list_decisions(told))
+    yield from map(Paragraph, (*list_decisions(told), *list_recount(told)))
 
 
 def list_decisions(told: Told) -> Iterator[str]:
@@ -213,7 +275,7 @@ def list_voids(told: Told) -> list[str]:
     return [*said, _("Mentions declared void: %(void_mentions)s.") % told] if told["void_mentions"] else said
 
 
-def _list_resolutions(told: Told) -> Iterator[str]:
+def _list_awards(told: Told) -> Iterator[str]:
     for one in told["awards"]:
         named = {
             "honour": name_award(one["award"], one["prize"]),
@@ -222,6 +284,10 @@ def _list_resolutions(told: Told) -> Iterator[str]:
         yield _("%(honour)s to “%(title)s”, folio %(folio)s, with %(points)s points. Put forward by: %(who)s.") % (
             one | named
         )
+
+
+def _list_resolutions(told: Told) -> Iterator[str]:
+    yield from _list_awards(told)
     yield from list_voids(told)
     yield _("The admitted practices enter the bank of practices, where their applicants agreed.")
     yield _("Let this ruling be published, and every applicant be told its reasons.")
@@ -237,7 +303,7 @@ def _list_digests(told: Told, digest: str) -> Iterator[Block]:
 
 def build_diploma(ruling: Ruling, award: Told, *, person: str = "") -> Diploma:
     """Return the words of a diploma. That of a `person` has her name only in the copy that she is given."""
-    told = ruling.document
+    told = ruling.results
     address = settings.BASE_URL + reverse("practices:diploma", args=[ruling.call.jurisdiction.slug, award["code"]])
     return Diploma(
         authority=told["convener"],

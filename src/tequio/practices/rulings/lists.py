@@ -9,6 +9,7 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from tequio.practices.bank.models import name_award
+from tequio.practices.juries.vocab import Amendment
 from tequio.practices.rulings import queries
 from tequio.practices.rulings.models import Ruling
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Urn, Where
@@ -21,14 +22,14 @@ def _text_column(name: str, heading: Any, type: Any, where: Where = API) -> Colu
 
 def _list_awards(ruling: Ruling) -> str:
     return "\n".join(
-        f"{name_award(one['award'], one['prize'])}: {one['title']} ({one['folio']})"
-        for one in ruling.document["awards"]
+        f"{name_award(one['award'], one['prize'])}: {one['title']} ({one['folio']})" for one in ruling.results["awards"]
     )
 
 
 def _say_result(ruling: Ruling) -> str:
-    said = (f"{name_award(one['award'], one['prize'])}: {one['title']}." for one in ruling.document["awards"])
-    return "\n".join(said) or str(_("Declared void"))
+    said = (f"{name_award(one['award'], one['prize'])}: {one['title']}." for one in ruling.results["awards"])
+    amended = [str(Amendment.ADDENDUM.label)] if ruling.addenda else []
+    return "\n".join([*(list(said) or [str(_("Declared void"))]), *amended])
 
 
 RULINGS = PublicList(
@@ -59,6 +60,13 @@ RULINGS = PublicList(
         Column("ceremony", _("Event of the ceremony"), where=DATA),
         Column("ceremony_on", _("Day of the ceremony"), date | None),
         Column("venue", _("Venue of the ceremony"), where=DATA),
+        Column("addenda", _("Addenda to the ruling"), int, lambda one: len(one.addenda), where=FILES),
+        Column(
+            "addenda",
+            _("Its addenda. The results of the last one hold, in place of those that were first signed"),
+            list[dict[str, Any]],
+            where=API,
+        ),
     ),
     url=Ruling.get_absolute_url,
     searched=("call__title",),

@@ -26,6 +26,11 @@ class Ruling(models.Model):
     text = models.TextField()
     instrument = models.OneToOneField(Instrument, on_delete=models.PROTECT, related_name="+")
     published_on = models.DateField(null=True, blank=True)
+    # What changed its results since: [{published_on, instrument, act_sha256, text}], the oldest first.
+    addenda = models.JSONField(default=list, blank=True)
+    # The next one, while it is signed: its canonical JSON, and its act.
+    addendum_text = models.TextField(blank=True)
+    addendum = models.OneToOneField(Instrument, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     # R152: in which event the diplomas are handed over. Until it is said, the call tells what was planned.
     ceremony = models.CharField(max_length=LONGEST_LINE, blank=True)
     ceremony_on = models.DateField(null=True, blank=True)
@@ -54,7 +59,17 @@ class Ruling(models.Model):
     @property
     def winners(self) -> str:
         """What it recognises and whose that is, one on each line."""
-        return "\n".join(" · ".join(filter(None, (one["title"], one["applicant"]))) for one in self.document["awards"])
+        return "\n".join(" · ".join(filter(None, (one["title"], one["applicant"]))) for one in self.results["awards"])
+
+    @property
+    def editions(self) -> list[dict[str, Any]]:
+        """What it said at first, and after each addendum."""
+        return [self.document, *(self.document | one["text"] for one in self.addenda)]
+
+    @property
+    def results(self) -> dict[str, Any]:
+        """What holds now."""
+        return self.editions[-1]
 
     @cached_property
     def document(self) -> dict[str, Any]:

@@ -12,6 +12,8 @@ from tequio.practices.policies import can_run_call, is_unsettled
 from tequio.practices.rulings import queries
 from tequio.practices.rulings.models import Ruling
 
+_UNSIGNED = _("The results are published once no signature is awaited and more than half have signed.")
+
 
 def can_freeze_ruling(actor: Actor, call: Call) -> Decision:
     """Put the act to the jury: the convener, once the order is final and while no other act stands."""
@@ -33,15 +35,28 @@ def can_publish_ruling(actor: Actor, ruling: Ruling) -> Decision:
         return allowed
     if ruling.published_on:
         return no(_("The jury has ruled, and its results are final."))
-    return (
-        YES
-        if queries.is_enough(ruling.instrument)
-        else no(_("The results are published once no signature is awaited and more than half have signed."))
-    )
+    if queries.is_outdated(ruling):
+        return no(_("A score was set aside after this ruling was written. Another one must be signed."))
+    return YES if queries.is_enough(ruling.instrument) else no(_UNSIGNED)
+
+
+def can_freeze_addendum(actor: Actor, ruling: Ruling) -> Decision:
+    """Put a recount to the jury: the convener, once a score is set aside after the ruling, while no other stands."""
+    if not (allowed := can_run_call(actor, ruling.call)):
+        return allowed
+    if not queries.list_set_aside(ruling)[1]:
+        return no(_("An addendum is made only when a score was set aside after the ruling."))
+    return no(_("The addendum was sent for signature already.")) if queries.find_addendum(ruling) else YES
+
+
+def can_publish_addendum(actor: Actor, ruling: Ruling) -> Decision:
+    """The convener, once it is signed as a ruling has to be."""
+    act = queries.find_addendum(ruling)
+    return can_run_call(actor, ruling.call) and (YES if act and queries.is_enough(act) else no(_UNSIGNED))
 
 
 def can_set_ceremony(actor: Actor, ruling: Ruling) -> Decision:
     """The convener, once somebody is known to be recognised."""
-    if not ruling.published_on or ruling.document["is_void"]:
+    if not ruling.published_on or ruling.results["is_void"]:
         return no(_("There are no diplomas to hand over."))
     return can_run_call(actor, ruling.call)

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from datetime import date, datetime, timedelta
 from typing import Any
 
@@ -27,7 +29,7 @@ from tequio.practices.juries.models import Jury, JurySeat
 from tequio.practices.juries.vocab import WAIT_DAYS, SeatState, Stage
 from tequio.practices.models import Call
 from tequio.practices.queries import write_text
-from tequio.practices.rulings.events import RulingPublished
+from tequio.practices.rulings.events import RulingAmended, RulingPublished
 from tequio.practices.rulings.models import Ruling
 from tequio.practices.scoring import queries as scoring
 from tequio.practices.scoring.vocab import BALLOT, REVISION
@@ -89,7 +91,27 @@ def was_never_signed(call: Call, _at: datetime) -> bool:
 
 def is_standing(ruling: Ruling) -> bool:
     """Tell whether an act is signed, or may still be."""
-    return bool(ruling.published_on) or ruling.instrument.state == InstrumentState.OPEN or is_enough(ruling.instrument)
+    return bool(ruling.published_on) or (not is_outdated(ruling) and _may_count(ruling.instrument))
+
+
+def _may_count(act: Instrument) -> bool:
+    return act.state == InstrumentState.OPEN or is_enough(act)
+
+
+def is_outdated(ruling: Ruling) -> bool:
+    """Tell whether a score was set aside between the writing of an act and its publication."""
+    return not ruling.published_on and ruling.document.get("set_aside", []) != list_set_aside(ruling)[0]
+
+
+def list_set_aside(ruling: Ruling) -> tuple[list[dict[str, str]], list[dict[str, str]]]:
+    """Return the scores that its results leave out, and those that wait for an addendum."""
+    return juries.split_set_aside(ruling.call.jury)
+
+
+def find_addendum(ruling: Ruling) -> Instrument | None:
+    """Return the act of the addendum that is signed or may still be, unless another score was set aside since."""
+    is_current = ruling.addendum and json.loads(ruling.addendum_text)["set_aside"] == list_set_aside(ruling)[1]
+    return ruling.addendum if is_current and ruling.addendum and _may_count(ruling.addendum) else None
 
 
 def has_ruling(call: Call) -> bool:
@@ -99,9 +121,17 @@ def has_ruling(call: Call) -> bool:
 
 def is_as_recorded(ruling: Ruling) -> bool:
     """Tell whether the text and the act of a ruling are those of its signed publication; one query."""
-    truths = record.judge_entries(record.entries_of(ruling.urn).filter(type=RulingPublished.name))
+    truths = record.judge_entries(
+        record.entries_of(ruling.urn).filter(type__in=(RulingPublished.name, RulingAmended.name))
+    )
     stated = [(one.statement.subject, one.statement.data) for one in truths if one.statement]
-    return stated == [(ruling.urn, cite_ruling(ruling))]
+    cited = [cite_ruling(ruling), *(cite_addenda(ruling.addenda[: n + 1]) for n in range(len(ruling.addenda)))]
+    return stated == [(ruling.urn, one) for one in reversed(cited)]
+
+
+def cite_addenda(addenda: Sequence[Mapping[str, Any]]) -> dict[str, Any]:
+    """Return what the publication of the last of some addenda states."""
+    return {"addenda": encode_document(list(addenda))[1], "act": addenda[-1]["act_sha256"]}
 
 
 def cite_ruling(ruling: Ruling) -> dict[str, Any]:
@@ -168,7 +198,25 @@ def _describe_jury(jury: Jury) -> dict[str, Any]:
         conflicts = [urn for urn in count.applications if urn not in scored[seat.urn]] if seat.urn in scored else []
         said |= {"name": seat.institution.name, "conflicts": conflicts}
     kept = {name: told[name] for name in ("seats", "rubric", "rules", "amendments")}
+    if count.set_aside:
+        changes = scoring.compare_counts(replace(count, set_aside=()), count)
+        kept |= {"set_aside": juries.split_set_aside(jury)[0], "changes": changes}
     return kept | {"jury": jury.urn, "revisions": len(count.of_kind(REVISION))}
+
+
+def recount_ruling(ruling: Ruling) -> dict[str, Any]:
+    """Return the results without the scores that wait for an addendum, and how they differ from those that hold."""
+    before, waiting = scoring.open_count(juries.juries().get(call=ruling.call)), list_set_aside(ruling)[1]
+    after = replace(before, set_aside=(*before.set_aside, *scoring.name_scores(waiting)))
+    lots = [after.draw_lots(one) for one in replace(after, has_lots=False).ties]
+    outcome = describe_outcome(scoring.rank_count(ruling.call, after))
+    return outcome | {"set_aside": waiting, "changes": scoring.compare_counts(before, after), "lots": lots}
+
+
+def write_addendum(ruling: Ruling, *, city: str, on: date) -> str:
+    """Return, as canonical JSON, all that the next addendum says."""
+    told = {"type": "ruling-addendum", "number": len(ruling.addenda) + 1, "city": city, "ruled_on": on.isoformat()}
+    return encode_document(told | {"ruling": cite_ruling(ruling)} | recount_ruling(ruling))[0]
 
 
 def write_ruling(ruling: Ruling, *, city: str, on: date) -> str:
@@ -210,6 +258,11 @@ def dress_row(row: Mapping[str, Any], sheets: Mapping[str, PracticeSheet]) -> di
     return {**row, "honour": name_award(row["award"], row["prize"]), "code": parse(urn).id, "sheet": sheets.get(urn)}
 
 
+def find_award(told: Mapping[str, Any], code: str) -> dict[str, Any] | None:
+    """Return what an edition of a ruling gives to the application of a diploma's code."""
+    return next((dress_row(one, {}) for one in told["awards"] if parse(one["application"]).id == code), None)
+
+
 def describe_ceremony(ruling: Ruling) -> str:
     """Say in which event, when and where the diplomas are handed over; nothing until that is said."""
     return " · ".join((ruling.ceremony, day(ruling.ceremony_on), ruling.venue)) if ruling.ceremony_on else ""
@@ -229,6 +282,7 @@ def explain_results(ruling: Ruling, applications: Iterable[Application]) -> list
             "application": one,
             "row": rows.get(one.urn),
             "sheet": sheets.get(one.urn),
+            "is_unscored": one.state == ApplicationState.ADMITTED and one.urn not in rows,
         }
         if row := rows.get(one.urn):
             told |= {

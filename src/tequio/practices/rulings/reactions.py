@@ -23,10 +23,19 @@ def mail_reasons(heard: Heard) -> None:
         _mail_applicant(told["application"], "practices/rulings/mail/reasons", told)
 
 
+def mail_recount(heard: Heard) -> None:
+    """Tell those whose points, place or award an addendum changed how they stand now."""
+    ruling = queries.public_rulings().get(public_id=parse(heard.subject).id)
+    changes = next(one["text"]["changes"] for one in ruling.addenda if one["act_sha256"] == heard.data["act"])
+    moved = ruling.call.applications.filter(public_id__in=[parse(one["application"]).id for one in changes])
+    for told in queries.explain_results(ruling, moved.select_related("account")):
+        _mail_applicant(told["application"], "practices/rulings/mail/reasons", told)
+
+
 def mail_ceremony(heard: Heard) -> None:
     """Tell those who were recognised where their diplomas are handed over."""
     ruling = queries.public_rulings().get(public_id=parse(heard.subject).id)
-    codes = [parse(one["application"]).id for one in ruling.document["awards"]]
+    codes = [parse(one["application"]).id for one in ruling.results["awards"]]
     for one in ruling.call.applications.filter(public_id__in=codes).select_related("account"):
         _mail_applicant(
             one, "practices/rulings/mail/ceremony", {"ruling": ruling, "ceremony": queries.describe_ceremony(ruling)}
@@ -40,4 +49,8 @@ def _mail_applicant(application: Application, template: str, told: Mapping[str, 
         )
 
 
-REACTIONS: Reactions = {events.RulingPublished: [mail_reasons], events.CeremonySet: [mail_ceremony]}
+REACTIONS: Reactions = {
+    events.RulingPublished: [mail_reasons],
+    events.RulingAmended: [mail_recount],
+    events.CeremonySet: [mail_ceremony],
+}

@@ -16,6 +16,7 @@ from tequio.kit.aspect import Outcome, take_first
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
+from tequio.kit.urn import parse
 from tequio.people import queries as people
 from tequio.people.electoral.queries import Outgoing, Outlet, outlets
 from tequio.people.electoral.vocab import Channel
@@ -26,6 +27,7 @@ from tequio.practices.applications.models import Application
 from tequio.practices.applications.queries import application_panels
 from tequio.practices.applications.vocab import SENT
 from tequio.practices.juries.models import Jury
+from tequio.practices.juries.queries import split_set_aside
 from tequio.practices.juries.vocab import Stage
 from tequio.practices.models import Call
 from tequio.practices.policies import can_run_call
@@ -90,26 +92,28 @@ def find_kept_ruling(actor: Actor, instrument: Instrument) -> Link | None:
     """Return the way from an act to its ruling, for every office of the convener."""
     if not instrument.about.startswith(record.urn("ruling", "")):
         return None
-    ruling = queries.rulings().filter(instrument=instrument).first()
+    ruling = queries.rulings().filter(public_id=parse(instrument.about).id).first()
     return Link(ruling, ruling.get_absolute_url()) if ruling and can_run_call(actor, ruling.call) else None
 
 
 def list_owed_results(officer: people.Officer, _at: datetime) -> list[Duty]:
-    """Say which results a convener has yet to publish, once their jury has ended."""
-    found = calls.calls().filter(jurisdiction=officer.jurisdiction_id, jury__stage=Stage.CLOSED)
+    """Say which results a convener has yet to publish, once their jury has ended or set a score aside."""
+    ended = (Stage.CLOSED, Stage.PUBLISHED)
+    found = calls.calls().filter(jurisdiction=officer.jurisdiction_id, jury__stage__in=ended).select_related("jury")
     return [
         Duty(
             f"{one.urn}:rule",
             _("Call for practices"),
-            _("Have the ruling signed, and publish it"),
+            _("Have the ruling signed, and publish it") if is_first else _("Have the addendum signed, and publish it"),
             one.get_absolute_url(),
-            one.results_by,
+            one.results_by if is_first else None,
             one.title,
             is_awaited=True,
         )
         for one in (
             found if coordinates(officer, officer.jurisdiction_id) else found.filter(calls.convened_by(officer))
         )
+        if (is_first := one.jury.stage == Stage.CLOSED) or split_set_aside(one.jury)[1]
     ]
 
 

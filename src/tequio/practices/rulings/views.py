@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+import json
 from functools import partial
+from itertools import pairwise
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
@@ -13,7 +15,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.formalities.signing.models import Instrument
-from tequio.formalities.signing.queries import read_sheet
+from tequio.formalities.signing.queries import is_party, read_sheet
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.kit.urn import parse
@@ -46,6 +48,7 @@ def show_ruling(request: Request, public_id: str) -> HttpResponse:
         request,
         "practices/rulings/ruling.html",
         **_describe_results(ruling),
+        **_describe_recounts(request, ruling),
         signatures=read_sheet(ruling.instrument, request.actor, is_keeper=bool(may_run)),
         may_run=may_run,
         may_publish=policies.can_publish_ruling(request.actor, ruling),
@@ -56,7 +59,7 @@ def show_ruling(request: Request, public_id: str) -> HttpResponse:
 
 
 def _describe_results(ruling: Ruling) -> dict[str, Any]:
-    told, sheets = ruling.document, queries.find_sheets(ruling.call)
+    told, sheets = ruling.results, queries.find_sheets(ruling.call)
     means = told.get("means", {})
     return {
         "ruling": ruling,
@@ -71,6 +74,30 @@ def _describe_results(ruling: Ruling) -> dict[str, Any]:
         "headings": [_("Practice"), _("Rank"), _("Points out of 100")],
         "awards": [queries.dress_row(one, sheets) | {"means": means.get(one["application"])} for one in told["awards"]],
         "ranking": [queries.dress_row(one, sheets) for one in told["ranking"]],
+    }
+
+
+def _describe_recounts(request: Request, ruling: Ruling) -> dict[str, Any]:
+    """Say what was set aside before the ruling, what each addendum replaced, and what waits for the next one."""
+    editions, actor, act = ruling.editions, request.actor, queries.find_addendum(ruling)
+    waits = queries.list_set_aside(ruling)[1]
+    return {
+        "is_outdated": queries.is_outdated(ruling),
+        "recount": exports.list_recount(ruling.document),
+        "addenda": [
+            one
+            | {
+                "sheet": parse(one["instrument"]).id,
+                "recount": exports.list_recount(after),
+                "before": [queries.dress_row(it, {}) for it in before["awards"]],
+            }
+            for one, (before, after) in zip(ruling.addenda, pairwise(editions), strict=True)
+        ],
+        "waiting": exports.list_recount(ruling.document | queries.recount_ruling(ruling)) if waits else [],
+        "addendum": read_sheet(act, actor) if act and is_party(actor, act) else None,
+        "addendum_due": act and queries.find_signatures_due(act),
+        "may_amend": waits and policies.can_freeze_addendum(actor, ruling),
+        "may_publish_addendum": act and policies.can_publish_addendum(actor, ruling),
     }
 
 
@@ -133,6 +160,42 @@ def publish_ruling(request: Request, public_id: str) -> HttpResponse:
     )
 
 
+@login_required
+def freeze_addendum(request: Request, public_id: str) -> HttpResponse:
+    """Put a recount to the jury."""
+    ruling = _find_ruling(request, public_id)
+    require(policies.can_freeze_addendum(request.actor, ruling))
+    return answer_form(
+        request,
+        forms.FreezingForm(posted(request), initial={"city": ruling.document["city"]}),
+        partial(actions.freeze_addendum, ruling=ruling),
+        title=_("Prepare the addendum"),
+        lede=_("It is written from the recount. The results change once it is signed and you publish it."),
+        button=_("Ask the jury to sign"),
+        back=Link(ruling, ruling.get_absolute_url()),
+    )
+
+
+@login_required
+def publish_addendum(request: Request, public_id: str) -> HttpResponse:
+    """Publish a signed recount, after saying what it changes."""
+    ruling, title = _find_ruling(request, public_id), _("Publish the addendum")
+    require(policies.can_publish_addendum(request.actor, ruling))
+    form, warnings = _ask_of_missing(request, ruling, Instrument.objects.get(pk=ruling.addendum_id or 0))
+    told = ruling.document | json.loads(ruling.addendum_text)
+    lede = _("The results, the diplomas and the bank change, and this cannot be undone. Applicants to be told: %(n)s.")
+    return answer_form(
+        request,
+        form,
+        partial(actions.publish_addendum, ruling=ruling),
+        title=title,
+        lede=lede % {"n": len(told["changes"])},
+        warnings=[*(Link(one, "") for one in exports.list_recount(told)), *warnings],
+        button=title,
+        back=Link(ruling, ruling.get_absolute_url()),
+    )
+
+
 def _ask_of_missing(request: Request, ruling: Ruling, act: Instrument) -> tuple[RefusableForm, list[Link]]:
     if not (seats := queries.list_missing(act, ruling.call)):
         return RefusableForm(posted(request)), []
@@ -166,12 +229,14 @@ def show_diploma(request: Request, code: str, is_pdf: bool = False) -> HttpRespo
     )
     if not queries.is_as_recorded(ruling):
         return _answer_altered(request, ruling)
-    awards = (queries.dress_row(one, {}) for one in ruling.document["awards"])
-    if not (award := next((one for one in awards if one["code"] == code), None)):
+    *earlier, award = (queries.find_award(one, code) for one in ruling.editions)
+    former = next((one for one in reversed(earlier) if one and one["honour"] != (award or {}).get("honour")), None)
+    if not (award or (former and not is_pdf)):
         raise Http404
-    if is_pdf:
+    if award and is_pdf:
         return _answer_diploma(request, ruling, award)
-    return page(request, "practices/rulings/diploma.html", ruling=ruling, award=award, mark=record.about(ruling.urn))
+    told: dict[str, Any] = {"award": award or former, "former": former, "is_valid": bool(award)}
+    return page(request, "practices/rulings/diploma.html", ruling=ruling, **told, mark=record.about(ruling.urn))
 
 
 def _answer_diploma(request: Request, ruling: Ruling, award: dict[str, Any]) -> HttpResponse:

@@ -67,15 +67,22 @@ def open_count(jury: Jury) -> Count:
     """
     if jury.stage in BEFORE_REVEAL:
         raise Denied(_("The ballots stay sealed until all are in and the jury opens them."))
+    aside = name_scores(juries.split_set_aside(jury)[0])
     if jury.stage == Stage.PUBLISHED:
         told = json.loads(read_score_file(jury))
-        return Count(told["rubric"], told["prizes"], told["mentions"], told["applications"], told["envelopes"])
+        kept = {name: told[name] for name in ("rubric", "prizes", "mentions", "applications", "envelopes")}
+        return Count(**kept, set_aside=aside, has_lots=True)
     juries.check_signed(jury)
     history, _proven = read_history(jury.urn)
     texts = list(jury.envelopes.values_list("text", flat=True))
     _check_digests(texts, [one.data["digest"] for one in history if one.type in _SEALING])
     competing = [record.urn("application", key) for key in admitted_to(jury.call).values_list("public_id", flat=True)]
-    return Count(jury.rubric, jury.call.winners, jury.call.mentions, competing, [json.loads(one) for one in texts])
+    return Count(jury.rubric, jury.call.winners, jury.call.mentions, competing, list(map(json.loads, texts)), aside)
+
+
+def name_scores(rows: Sequence[Mapping[str, str]]) -> tuple[tuple[str, str], ...]:
+    """Return the seat and the application of some changes of a jury."""
+    return tuple((one["seat"], one["application"]) for one in rows)
 
 
 def _check_digests(texts: Sequence[str], signed: Sequence[str]) -> None:
@@ -106,6 +113,7 @@ def describe_count(jury: Jury, count: Count) -> dict[str, Any]:
         "mentions": count.mentions,
         "applications": count.applications,
         "envelopes": count.envelopes,
+        **({"set_aside": [list(one) for one in count.set_aside]} if count.set_aside else {}),
         "ranking": [
             {
                 "application": one.urn,
@@ -142,9 +150,10 @@ def is_tie(count: Count, order: Sequence[str]) -> bool:
 
 
 def find_tie_due(jury: Jury, count: Count) -> date:
-    """Return the last day on which only a vote breaks a tie. A withdrawal may make a new one, so the days run anew."""
+    """Return the last day on which only a vote breaks a tie. A withdrawal or a recount lets the days run anew."""
     gone = read_last_facts(count.scored - set(count.applications)).values()
     days = [jury.place.day_of(datetime.fromisoformat(one.at)) for one in gone]
+    days += [date.fromisoformat(one["on"]) for one in juries.split_set_aside(jury)[0]]
     return max([date.fromisoformat(count.closing["on"]), *days]) + timedelta(days=jury.tie_days)
 
 
@@ -195,11 +204,16 @@ def read_ranking(call: Call) -> Ranking | None:
     jury = juries.jury_of(call)
     if jury is None or jury.stage in BEFORE_REVEAL:
         return None
-    count = open_count(jury)
+    return rank_count(call, open_count(jury))
+
+
+def rank_count(call: Call, count: Count) -> Ranking:
+    """Return the ranking that follows from a count. The words that came with a score that is set aside go with it."""
     found = {one.urn: one for one in applications().filter(call=call)}
-    reasons = defaultdict(list)
-    for key, words in Scorecard.objects.filter(application__call=call).values_list("application", "for_applicant"):
-        reasons[key].append(words)
+    reasons, cards = defaultdict(list), Scorecard.objects.filter(application__call=call)
+    for seat, key, words in cards.values_list("member__seat__public_id", "application__public_id", "for_applicant"):
+        if (record.urn("juror", seat), record.urn("application", key)) not in count.set_aside:
+            reasons[key].append(words)
     rows = []
     for one in count.placings:
         given, application = count.marks[one.urn].values(), found[one.urn]
@@ -211,7 +225,7 @@ def read_ranking(call: Call) -> Ranking | None:
                 application=application,
                 means=means,
                 scores=len(given),
-                reasons=sorted(reasons[application.pk]),
+                reasons=sorted(reasons[application.public_id]),
             )
         )
     return Ranking(
@@ -223,6 +237,23 @@ def read_ranking(call: Call) -> Ranking | None:
         void_mentions=count.closing.get("void_mentions", 0),
         is_final=bool(count.closing) and not count.ties,
     )
+
+
+def compare_counts(before: Count, after: Count) -> list[dict[str, Any]]:
+    """Return each application that stands otherwise in a recount; `after` is None of one that has no score left."""
+
+    def tell(one: Placing) -> dict[str, Any]:
+        return {
+            "points": str(one.points),
+            "rank": one.rank,
+            "prize": one.prize,
+            "is_mention": one.is_mention,
+            "waits": one.waits,
+        }
+
+    now = {one.urn: tell(one) for one in after.placings}
+    rows = [{"application": one.urn, "before": tell(one), "after": now.get(one.urn)} for one in before.placings]
+    return [one for one in rows if one["before"] != one["after"]]
 
 
 def list_signers(call: Call) -> list[dict[str, Any]]:

@@ -11,7 +11,7 @@ from tequio.kit.heard import Heard, Reactions
 from tequio.kit.urn import parse
 from tequio.practices.applications.events import ApplicationWithdrawn
 from tequio.practices.juries import queries as juries
-from tequio.practices.juries.events import JuryAmended, JuryMotionMade, JuryPublished, RubricApproved
+from tequio.practices.juries.events import ConflictFound, JuryAmended, JuryMotionMade, JuryPublished, RubricApproved
 from tequio.practices.juries.models import Jury
 from tequio.practices.juries.vocab import BEFORE_REVEAL, Stage
 from tequio.practices.scoring import queries
@@ -23,6 +23,10 @@ def _find_news(jury: Jury, heard: Heard) -> Any:
     """Return what a fact means to jurors, if it still does."""
     if heard.type == JuryMotionMade.name:
         return juries.motions_in(jury).exists() and _("A proposal waits for the jury's vote.")
+    if heard.type == ConflictFound.name:
+        return _(
+            "A conflict of interest was declared in a sealed ballot. See whether the jury has something to decide."
+        )
     if heard.type == BallotSealed.name:
         is_last = heard.data["text"] == juries.write_text(jury)[1] and all(
             one.is_sealed or one.is_absent for one in jury.seats.all()
@@ -70,6 +74,7 @@ REACTIONS: Reactions = {
     for one in (
         JuryPublished,
         JuryAmended,
+        ConflictFound,
         JuryMotionMade,
         RubricApproved,
         BallotSealed,

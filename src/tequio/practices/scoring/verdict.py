@@ -52,13 +52,19 @@ class Placing:
 
 @dataclass(frozen=True)
 class Count:
-    """All that a ranking follows from. `applications` are those that still compete; `envelopes` are in their order."""
+    """All that a ranking follows from. `applications` are those that still compete; `envelopes` are in their order.
+
+    `set_aside` are the scores, each a seat and an application, that a conflict took out. Once a jury has ruled it votes
+    no more, and `has_lots`: they break the ties of a recount.
+    """
 
     rubric: Mapping[str, Any]
     prizes: int
     mentions: int
     applications: Sequence[str]
     envelopes: Sequence[Mapping[str, Any]]
+    set_aside: Sequence[tuple[str, str]] = ()
+    has_lots: bool = False
 
     def of_kind(self, *kinds: str) -> list[Mapping[str, Any]]:
         """Return some of the envelopes."""
@@ -68,7 +74,8 @@ class Count:
         found: Marks = defaultdict(dict)
         for envelope in self.of_kind(*kinds):
             for urn, marks in envelope["marks"].items():
-                found[urn][envelope["seat"]] = marks
+                if (envelope["seat"], urn) not in self.set_aside:
+                    found[urn][envelope["seat"]] = marks
         return {urn: found[urn] for urn in self.applications if urn in found}
 
     @property
@@ -102,19 +109,25 @@ class Count:
         awards += [(None, True)] * (self.mentions - self.closing.get("void_mentions", 0))
         return awards + [(None, False)] * len(self.marks)
 
+    def _stands(self, tie: Mapping[str, Any]) -> bool:
+        """Tell whether no tie-break was voted for by somebody whose conflict in it was found later."""
+        tainted = any(seat in tie["for"] and urn in tie["order"] for seat, urn in self.set_aside)
+        return not tainted or bool(tie["by_lot"])
+
     @cached_property
     def placings(self) -> list[Placing]:
         """Every application, the best first."""
         scores = {urn: _mean(list(self.weigh_seats(given).values())) for urn, given in self.marks.items()}
-        awards, orders = self._list_awards(), [one["order"] for one in self.of_kind(Matter.TIE)]
+        awards, orders = self._list_awards(), [one["order"] for one in self.of_kind(Matter.TIE) if self._stands(one)]
         rows: list[Placing] = []
         for score, group in groupby(sorted(scores, key=scores.__getitem__, reverse=True), scores.__getitem__):
             tied, above = list(group), len(rows)
-            if order := next((one for one in orders if set(tied) <= set(one)), None):
+            waits = awards[above] != awards[above + len(tied) - 1]
+            drawn = self.draw_lots(tied) if waits and self.has_lots else None
+            if order := next((one for one in orders if set(tied) <= set(one)), drawn):
                 for position, urn in enumerate(sorted(tied, key=order.index), start=above):
                     rows.append(Placing(urn, score, position + 1, *awards[position], waits=False))
             else:
-                waits = awards[above] != awards[above + len(tied) - 1]
                 prize, is_mention = (None, False) if waits else awards[above]
                 rows += [Placing(urn, score, above + 1, prize, is_mention, waits) for urn in tied]
         return rows
@@ -127,7 +140,9 @@ class Count:
 
     def find_impartial(self, tied: Sequence[str]) -> list[str]:
         """Return the seats that scored every one of some applications: the others have a conflict."""
-        return [one["seat"] for one in self.of_kind(BALLOT) if all(urn in one["marks"] for urn in tied)]
+        barred = {seat for seat, urn in self.set_aside if urn in tied}
+        seats = [one["seat"] for one in self.of_kind(BALLOT) if all(urn in one["marks"] for urn in tied)]
+        return [one for one in seats if one not in barred]
 
     def draw_lots(self, tied: Sequence[str]) -> list[str]:
         """Order a tie that no vote breaks, by the salts of the ballots, which none of them chose."""

@@ -3,6 +3,7 @@
 from tequio.practices.bank.actions.sheets import (
     accept_copy,
     ask_about_sheet,
+    change_award,
     change_sheet,
     choose_contact,
     delete_sheet,

@@ -88,6 +88,20 @@ def change_sheet(
 
 
 @transaction.atomic
+def change_award(
+    *, sheet: PracticeSheet, award: str, prize: int | None, reason: str, actor: Actor, at: datetime
+) -> None:
+    """Give a sheet what an addendum to its ruling gave it. The same again changes nothing."""
+    sheet = _lock_sheet(sheet)
+    require(policies.can_change_award(actor, sheet))
+    if (sheet.award, sheet.prize) == (award, prize):
+        return
+    sheet.award, sheet.prize, sheet.reason = award, prize, take_reason(reason)
+    text = _save_revision(sheet, None, at)
+    record(events.SheetCorrected(**sheet.chain, text=text, why=hash_text(sheet.reason)), actor=actor, at=at)
+
+
+@transaction.atomic
 def translate_sheet(
     *, sheet: PracticeSheet, values: Mapping[str, str], revision: int | None = None, actor: Actor, at: datetime
 ) -> PracticeSheet:

@@ -5,6 +5,7 @@ from tequio.practices.juries.actions.forming import (
     invite_juror,
     make_second_call,
     note_absence,
+    note_addendum,
     note_missing_signatures,
     publish_jury,
     remove_seat,
@@ -12,4 +13,10 @@ from tequio.practices.juries.actions.forming import (
     set_jury_rules,
     write_juror_link,
 )
-from tequio.practices.juries.actions.sitting import declare_conflicts, propose_rubric, take_seat, vote_rubric
+from tequio.practices.juries.actions.sitting import (
+    declare_conflicts,
+    declare_late_conflict,
+    propose_rubric,
+    take_seat,
+    vote_rubric,
+)

@@ -174,6 +174,16 @@ def note_missing_signatures(
     record(events.JuryAmended(**queries.cite_jury(jury), what=Amendment.UNSIGNED), actor=actor, at=at)
 
 
+@transaction.atomic
+def note_addendum(*, jury: Jury, reason: str, actor: Actor, at: datetime) -> None:
+    """Let the results leave out all that was set aside until now. Only the publication of an addendum calls this."""
+    jury = queries.lock_jury(jury)
+    require(can_run_call(actor, jury.call))
+    jury.amendments.append(queries.write_amendment(jury, Amendment.ADDENDUM, None, reason, at))
+    jury.save()
+    record(events.JuryAmended(**queries.cite_jury(jury), what=Amendment.ADDENDUM), actor=actor, at=at)
+
+
 def _lock_seat(seat: JurySeat) -> JurySeat:
     return queries.find_seat(queries.lock_jury(seat.jury), seat.public_id)
 

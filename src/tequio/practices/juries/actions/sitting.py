@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 from datetime import datetime
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
@@ -19,7 +20,7 @@ from tequio.people.queries import account_of
 from tequio.practices.applications.models import Application
 from tequio.practices.juries import events, policies, queries
 from tequio.practices.juries.models import Juror, Jury, JuryMotion, JurySeat
-from tequio.practices.juries.vocab import BEST_MARK, Matter, SeatState, Stage
+from tequio.practices.juries.vocab import BEST_MARK, Amendment, Matter, SeatState, Stage
 from tequio.record.actions import audit, record
 
 
@@ -57,6 +58,26 @@ def declare_conflicts(
     member.save()
     seat.save()
     record(events.ConflictsDeclared(**queries.cite_jury(jury)), actor=seat, at=at)
+
+
+@transaction.atomic
+def declare_late_conflict(*, seat: JurySeat, application: Application, reason: str, actor: Actor, at: datetime) -> None:
+    """Say in public that a sealed score has a conflict. Its own juror, or most of the others, thereby set it aside.
+
+    The convener only points it out. Votes under way were on other scores, and lapse.
+    """
+    jury = queries.lock_jury(seat.jury)
+    challenge = queries.read_challenge(queries.find_seat(jury, seat.public_id), application)
+    require(policies.can_declare_late_conflict(actor, challenge))
+    voice = queries.find_voice(actor, challenge)
+    what = Amendment.SET_ASIDE if challenge.is_carried_by(voice) else Amendment.RAISED
+    about: dict[str, Any] = {"seat": seat.urn, "application": application.urn}
+    more = {"folio": application.folio, "by": voice.urn if voice else "", "stage": str(jury.stage)}
+    jury.amendments.append(queries.write_amendment(jury, what, seat, reason, at) | about | more)
+    jury.save()
+    if what == Amendment.SET_ASIDE:
+        JuryMotion.objects.filter(mover__seat__jury=jury).delete()
+    record(events.ConflictFound(**queries.cite_jury(jury), what=what, **about), actor=voice or actor, at=at)
 
 
 @transaction.atomic

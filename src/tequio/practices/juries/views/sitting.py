@@ -4,12 +4,13 @@ from __future__ import annotations
 
 from datetime import date
 from functools import partial
+from operator import itemgetter
 from typing import Any
 
 from allauth.account.utils import perform_login
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpResponse
+from django.http import HttpResponse, HttpResponseNotAllowed
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters
@@ -18,6 +19,7 @@ from django.views.decorators.http import require_POST, require_safe
 from tequio.kit.actor import Actor
 from tequio.kit.clock import now
 from tequio.kit.policy import require
+from tequio.kit.urn import parse
 from tequio.people.queries import Request, claimed_account
 from tequio.practices.applications.queries import admitted_to
 from tequio.practices.juries import actions, forms, policies, queries
@@ -44,6 +46,7 @@ def show_jury(request: Request, public_id: str) -> HttpResponse:
         member=member,
         **_tell_progress(jury),
         **_tell_seats(actor, jury),
+        **_tell_conflicts(actor, jury),
         may_vote=may_vote,
         may_declare=policies.can_declare_conflicts(actor, jury, now()),
         has_declared=policies.has_declared(actor, jury),
@@ -64,10 +67,31 @@ def _tell_progress(jury: Jury) -> dict[str, Any]:
         "is_revealed": jury.stage not in BEFORE_REVEAL,
         "approved_on": jury.rubric and date.fromisoformat(jury.rubric["on"]),
         "amendments": [
-            (date.fromisoformat(one["on"]), Amendment(one["what"]).label, named.get(one["institution"]), one["reason"])
+            one
+            | {
+                "what": Amendment(one["what"]).label,
+                "body": named.get(one["institution"]),
+                "by": next((seat for seat in jury.seats.all() if seat.urn == one.get("by")), None),
+            }
             for one in jury.amendments
         ],
     }
+
+
+def _tell_conflicts(actor: Actor, jury: Jury) -> dict[str, Any]:
+    """Say which conflicts are only pointed out, and lead to confirming each whoever may."""
+    may, member = policies.can_find_conflicts(actor, jury), queries.member_of(actor, jury)
+    seats, about = {one.urn: one for one in jury.seats.all()}, itemgetter("seat", "application")
+    rows = queries.list_amendments(jury, Amendment.RAISED, Amendment.SET_ASIDE)
+    settled = {about(one) for one in rows if one["what"] == Amendment.SET_ASIDE}
+    raised = {about(one): one["folio"] for one in rows if about(one) not in settled}
+    waiting = []
+    for (seat, urn), folio in raised.items():
+        found = admitted_to(jury.call).filter(public_id=parse(urn).id).first() if may and member else None
+        query = f"?seat={seats[seat].public_id}&application={parse(urn).id}"
+        may_confirm = found and policies.can_declare_late_conflict(actor, queries.read_challenge(seats[seat], found))
+        waiting.append((seats[seat], folio, jury.address("late_conflict") + query if may_confirm else ""))
+    return {"may_find": may, "raised": waiting}
 
 
 def _tell_seats(actor: Actor, jury: Jury) -> dict[str, Any]:
@@ -158,6 +182,51 @@ def declare_conflicts(request: Request, public_id: str) -> HttpResponse:
         ),
         warnings=[Link(known % {"name": forms.name_candidate(one)}, "") for one in found if one.urn in own],
         back=jury.link,
+        done=_("Your declaration is saved."),
+    )
+
+
+@login_required
+def declare_late_conflict(request: Request, public_id: str) -> HttpResponse:
+    """Ask which sealed score has a conflict; then say what follows, and ask what the conflict is."""
+    jury, actor = queries.find_jury(request, public_id), request.actor
+    require(policies.can_find_conflicts(actor, jury))
+    chosen = request.GET if "seat" in request.GET else None
+    if chosen is None and request.method == "POST":
+        return HttpResponseNotAllowed(["GET"])
+    form = forms.ChallengeForm(chosen, jury, list(admitted_to(jury.call)), queries.member_of(actor, jury))
+    if form.is_valid():
+        challenge = queries.read_challenge(**form.cleaned_data)
+        if allowed := policies.can_declare_late_conflict(actor, challenge):
+            return _ask_what_conflict(request, challenge)
+        form.add_error(None, allowed.reason)
+    return page(request, "practices/juries/late_conflict.html", jury=jury, form=form)
+
+
+def _foretell(actor: Actor, challenge: queries.Challenge) -> list[Link]:
+    told = {"folio": challenge.application.folio, "left": len(challenge.others), "needed": challenge.majority}
+    if challenge.is_carried_by(queries.find_voice(actor, challenge)):
+        said = [_("This score stops counting, and that cannot be undone. Jurors left for %(folio)s: %(left)s.") % told]
+        said += [] if challenge.others else [_("Without any score, it gets no place in the order.")]
+        said.append(
+            _("The order is counted again. A published ruling changes only by an addendum that the jury signs.")
+        )
+    else:
+        said = [_("The score still counts until its juror, or %(needed)s of the others, declare the conflict.") % told]
+    return [Link(one, "") for one in said]
+
+
+def _ask_what_conflict(request: Request, challenge: queries.Challenge) -> HttpResponse:
+    seat, application = challenge.seat, challenge.application
+    return answer_form(
+        request,
+        forms.LateConflictForm(posted(request)),
+        partial(actions.declare_late_conflict, seat=seat, application=application),
+        title=_("Declare a conflict found after sealing"),
+        lede=f"{seat} · {forms.name_candidate(application)}",
+        warnings=_foretell(request.actor, challenge),
+        button=_("Declare the conflict in public"),
+        back=seat.jury.link,
         done=_("Your declaration is saved."),
     )
 

@@ -66,6 +66,9 @@ def _tell_decisions(actor: Actor, jury: Jury, count: Count, found: Mapping[str, 
         return [found[urn] for urn in urns if urn in found]
 
     return {
+        "set_aside": [
+            (seat, found[urn].folio) for seat in jury.seats.all() for by, urn in count.set_aside if by == seat.urn
+        ],
         "may_close": policies.can_calibrate(actor, jury),
         "ties": [
             (
