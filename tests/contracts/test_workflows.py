@@ -97,7 +97,7 @@ def test_a_draft_is_private_until_it_is_published_once(standing: SimpleNamespace
     assert keeper.browser.get(keeper.item.get_step_url("publish")).status_code == 200
     assert keeper.list_facts(flow) == []
     for _twice in range(2):
-        assert keeper.post("publish").status_code == 200
+        assert keeper.post("publish", revision=keeper.item.revision).status_code == 200
 
     assert [name for name, _why in keeper.list_facts(flow)] == [flow.published.name]
     assert Client().get(url, follow=True).status_code == 200

@@ -198,3 +198,13 @@ def test_a_choice_that_is_open_says_so(keeper: Client) -> None:
     page = keeper.get("/nl/cartas-compromiso/nueva/").content.decode()
 
     assert html.fromstring(page).xpath("//option[@value='']/text()") == ["Elige una opción…", "Ninguno"]
+
+
+def test_a_draft_that_changed_since_it_was_read_is_not_published(world: SimpleNamespace, keeper: Client) -> None:
+    draft = worlds.draft(world, AT)
+    assert 'name="revision" value="0"' in keeper.get(draft.get_absolute_url()).text
+    actions.WORKFLOW.change(item=draft, values=worlds.letter(world, AT, topic="Otro"), actor=world.coordination, at=AT)
+
+    for revision, state in ((0, "draft"), (1, "published")):
+        keeper.post(draft.get_step_url("publish"), {"revision": revision})
+        assert Pledge.objects.get(pk=draft.pk).state == state

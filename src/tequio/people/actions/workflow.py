@@ -201,12 +201,13 @@ class Workflow(Generic[T]):
             raise refuse_deletion(held) from held
 
     @transaction.atomic
-    def publish(self, *, item: T, actor: Actor, at: datetime) -> T:
-        """Let everybody read a draft. Raises Refused while it is not ready."""
+    def publish(self, *, item: T, revision: int | None = None, actor: Actor, at: datetime) -> T:
+        """Let everybody read a draft. Raises Refused while it is not ready, or if it changed since `revision`."""
         item = self.lock(item)
         require(self.can_request(actor, item, "publish"))
         if item.is_public:
             return item
+        item.check_revision(revision)
         return self._release(item, "publish", actor, at)
 
     @transaction.atomic

@@ -28,6 +28,7 @@ class Buttons:
     urls: dict[str, str] = field(default_factory=dict)
     obstacles: dict[str, str] = field(default_factory=dict)
     is_asked: bool = False  # publishing has a page that asks first
+    revision: int | None = None  # the one that the page shows: no other is published
 
     def __bool__(self) -> bool:
         return bool(self.urls)
@@ -53,7 +54,7 @@ class WorkflowPages:
 
     def offer(self, request: Any, item: Any) -> Buttons:
         """Return the steps that the reader can take now, and no other."""
-        flow, buttons = self.workflow, Buttons()
+        flow, buttons = self.workflow, Buttons(revision=item.revision)
         steps = ("restore",) if item.is_withdrawn else ("change", "withdraw")
         for step in steps if item.is_public else ("publish", "change", "delete"):
             if not getattr(flow, f"can_{step}")(request.actor, item):
@@ -75,8 +76,10 @@ class WorkflowPages:
         if request.method != "POST" and not item.is_public:
             return self._ask(request, item, "publish", RefusableForm(None), _("Publish “%(name)s”?"), _("Publish"))
         if request.method == "POST":
+            seen = request.POST.get("revision", "")[:9]
+            read = {"revision": int(seen)} if seen.isdecimal() else {}
             with showing_refusals(request):
-                self.workflow.publish(item=item, actor=request.actor, at=now())
+                self.workflow.publish(item=item, **read, actor=request.actor, at=now())
                 messages.success(request, _("Everybody can read it now."))
         return redirect(item)
 
@@ -87,9 +90,13 @@ class WorkflowPages:
         require(flow.can_request(request.actor, item, "withdraw"))
         if item.is_withdrawn and request.method != "POST":
             return redirect(item)
-        form = (WithdrawalForm if flow.asks_reason(request.actor, item) else RefusableForm)(posted(request))
+        says_why = flow.asks_reason(request.actor, item)
+        form, returns = (
+            (WithdrawalForm if says_why else RefusableForm)(posted(request)),
+            says_why and flow.is_restorable,
+        )
         lede = _("It leaves the public lists. Its page stays, and says that it was withdrawn.")
-        lede += " " + (_("You can publish it again later.") if flow.is_restorable else _("This cannot be undone."))
+        lede += " " + (_("You can publish it again later.") if returns else _("This cannot be undone."))
         told = {"lede": lede, "is_danger": True, "done": _("It was withdrawn.")}
         return self._ask(request, item, "withdraw", form, _("Withdraw “%(name)s”?"), _("Withdraw"), **told)
 
