@@ -1,4 +1,4 @@
-"""Who may review a piece of evidence, whatever it proves; `queries.reviewable_pieces` tells the same of many."""
+"""Who may review or withdraw a piece, whatever it proves; `queries.reviewable_pieces` tells the first of many."""
 
 from __future__ import annotations
 
@@ -42,11 +42,26 @@ def can_review_work_of(actor: Actor, place: Jurisdiction, role: str = "") -> Dec
     return YES
 
 
-def can_take_again(piece: P, beside: PieceQuerySet[P]) -> Decision:
-    """Hand in a piece again as it was: a withdrawn one, unless the same came later to the thing of those `beside`."""
+def can_take_back(actor: Actor, piece: Piece, *, heir: int | None) -> Decision:
+    """Withdraw a piece: the office that handed it in, or the institution that is its `heir`, before its review."""
+    if not _holds_piece(actor, piece, heir):
+        return no(_("Only the role that handed in the evidence can withdraw it."))
+    if piece.state != EvidenceState.SUBMITTED:
+        return no(_("It was already reviewed, so it cannot be withdrawn."))
+    return YES
+
+
+def can_take_again(actor: Actor, piece: P, beside: PieceQuerySet[P], *, heir: int | None) -> Decision:
+    """Hand in a withdrawn piece as it was: the same people, unless the same came later among those `beside` it."""
+    if not _holds_piece(actor, piece, heir):
+        return no(_("Only the role that handed in the evidence can hand it in again."))
     if piece.state != EvidenceState.WITHDRAWN:
         return no(_("Only evidence that was withdrawn can be handed in again as it was."))
     same = beside.filter(file__original=piece.file.original_id) if piece.file else beside.filter(url=piece.url)
     if same.filter(kind=piece.kind, pk__gt=piece.pk).exists():
         return no(_("It was already handed in again."))
     return YES
+
+
+def _holds_piece(actor: Actor, piece: Piece, heir: int | None) -> bool:
+    return isinstance(actor, Officer) and (actor.office.pk == piece.office_id or actor.institution_id == heir)

@@ -182,6 +182,22 @@ class FormatEvidenceReviewed(Fact):
     decision: str
 
 
+class FormatEvidenceWithdrawn(Fact):
+    """Whoever handed in evidence of an indicator took it back before anybody reviewed it; it was never public."""
+
+    name = "tracking.format-evidence-withdrawn"
+    topic = Topic.EVIDENCE
+    sentence = _("%(actor)s withdrew evidence of an indicator (%(kind)s).")
+    shown = (Shown("indicator-evidence", key=_PIECE, is_listed=False),)
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = _KINDS
+
+    filled: str
+    indicator: str
+    piece: str
+    institution: str
+    kind: str
+
+
 class FormatEvidenceCopied(Fact):
     """Accepted evidence of an indicator has another public copy than the last fact about it cites."""
 

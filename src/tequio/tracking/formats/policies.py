@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.evidence.policies import can_take_again, can_take_back
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -87,3 +88,14 @@ def can_review_indicator(actor: Actor, piece: FormatEvidence) -> Decision:
     """Accept or return evidence of an indicator: as any other evidence, where one may read the format."""
     is_seen = bool(can_view_filled(actor, piece.filled)) and queries.sees_piece(actor, piece)
     return can_review_piece(actor, piece, piece.filled.commitment, is_seen=is_seen)
+
+
+def can_withdraw_proof(actor: Actor, piece: FormatEvidence) -> Decision:
+    """Take back evidence of an indicator: as any other evidence."""
+    return can_take_back(actor, piece, heir=piece.heir_id)
+
+
+def can_resubmit_proof(actor: Actor, piece: FormatEvidence) -> Decision:
+    """Hand it in again as it was: as any other evidence, while one may prove its indicator."""
+    beside = FormatEvidence.objects.filter(filled=piece.filled_id, indicator=piece.indicator)
+    return can_take_again(actor, piece, beside, heir=piece.heir_id) and can_prove_indicator(actor, piece.filled)

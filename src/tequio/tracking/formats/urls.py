@@ -30,4 +30,6 @@ urlpatterns: list[URLPattern] = [
     route_page("compromisos", filled.fill, "fill_format", f"{_FILLED}llenar/"),
     route_page("compromisos", filled.prove, "prove_indicator", f"{_FILLED}evidencia/"),
     route_page("compromisos", filled.review, "review_indicator", f"{_PIECE}revisar/"),
+    route_page("compromisos", filled.withdraw, "withdraw_proof", f"{_PIECE}retirar/"),
+    route_page("compromisos", filled.resubmit, "resubmit_proof", f"{_PIECE}entregar-de-nuevo/"),
 ]

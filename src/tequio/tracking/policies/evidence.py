@@ -6,8 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.queries.citing import find_cited_file
 from tequio.evidence.models import Piece
-from tequio.evidence.policies import can_review, can_take_again
-from tequio.evidence.vocab import EvidenceState
+from tequio.evidence.policies import can_review, can_take_again, can_take_back
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -79,29 +78,19 @@ def can_state_copy(actor: Actor) -> Decision:
 
 def can_withdraw_evidence(actor: Actor, evidence: Evidence) -> Decision:
     """Take a piece back: the office that handed it in or its successor, before anybody reviews it."""
-    if not _holds_piece(actor, evidence):
-        return no(_("Only the role that handed in the evidence can withdraw it."))
-    if evidence.state != EvidenceState.SUBMITTED:
-        return no(_("It was already reviewed, so it cannot be withdrawn."))
-    if not queries.is_public(evidence.milestone.commitment):
+    allowed = can_take_back(actor, evidence, heir=evidence.heir_id)
+    if allowed and not queries.is_public(evidence.milestone.commitment):
         return no(_("This commitment is not public: nothing can be taken back in it until it is."))
-    return YES
+    return allowed
 
 
 def can_resubmit_evidence(actor: Actor, evidence: Evidence) -> Decision:
     """Hand in a withdrawn piece again as it was: whoever could withdraw it, while they answer for its milestone."""
-    if not _holds_piece(actor, evidence):
-        return no(_("Only the role that handed in the evidence can hand it in again."))
-    if evidence.cited and find_cited_file(evidence.cited.version) is None:
-        return no(_("Only a version that is still published can be evidence."))
     beside = Evidence.objects.filter(milestone=evidence.milestone)
-    return can_take_again(evidence, beside) and can_submit_evidence(actor, evidence.milestone)
-
-
-def _holds_piece(actor: Actor, evidence: Evidence) -> bool:
-    return isinstance(actor, Officer) and (
-        actor.office.pk == evidence.office_id or actor.institution_id == evidence.heir_id
-    )
+    allowed = can_take_again(actor, evidence, beside, heir=evidence.heir_id)
+    if allowed and evidence.cited and find_cited_file(evidence.cited.version) is None:
+        return no(_("Only a version that is still published can be evidence."))
+    return allowed and can_submit_evidence(actor, evidence.milestone)
 
 
 def can_open_review_queue(actor: Actor, jurisdiction: Jurisdiction) -> Decision:

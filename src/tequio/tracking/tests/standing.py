@@ -63,6 +63,8 @@ def _fill_format(world: SimpleNamespace, at: datetime) -> None:
     questionnaires.save_answers(response=world.filled.response, given=given, **by)
     world.filled = formats.submit_format(filled=world.filled, **by)
     proof = {"kind": "report", "title": "Informe", "credit": "Cultura", "url": "https://nl.example/informe"}
+    world.lost_proof = formats.prove_indicator(filled=world.filled, indicator="web", **proof | {"kind": "link"}, **by)
+    formats.withdraw_proof(piece=world.lost_proof, **by)
     world.proof = formats.prove_indicator(filled=world.filled, indicator="web", **proof, **by)
 
 

@@ -189,3 +189,27 @@ def test_comes_back_to_the_desk_until_something_else_is_handed_in(
     mends = {"supersedes": first} if kind.thing.urn.endswith(worlds.milestone(world.lab, "Convenios").public_id) else {}
     kind.hand_in(world.liaison, at + timedelta(hours=1), **mends)
     assert owed() == []
+
+
+def test_is_withdrawn_after_a_question_and_handed_in_again_as_it_was(
+    kind: both.Kind, world: SimpleNamespace, client_of: Callable[[Any], Client]
+) -> None:
+    piece, own = kind.hand_in(world.liaison, upload=worlds.text_file("uno")), client_of(world.liaison)
+    page = kind.thing.get_absolute_url()
+    withdraw, again = (f"{page}evidencia/{piece.public_id}/{verb}/" for verb in ("retirar", "entregar-de-nuevo"))
+
+    assert (withdraw in own.get(page).text, again in own.get(page).text) == (True, False)
+    assert (own.get(withdraw).status_code, own.get(again).status_code) == (200, 403)
+    assert client_of(world.coordination).post(withdraw).status_code == 403
+    assert list(kind.listed(world.coordination)) == [piece]
+    own.post(withdraw)
+    assert not kind.listed(world.coordination)
+    assert (withdraw in own.get(page).text, again in own.get(page).text) == (False, True)
+    own.post(again)
+
+    (new,) = kind.listed(world.coordination)
+    assert (new.pk != piece.pk, new.title, new.proofs) == (True, piece.title, piece.proofs)
+    assert own.post(again).status_code == 403
+    kind.review(new, "accepted", world.coordination)
+    assert list(kind.visible(worlds.STRANGER)) == [new]
+    assert Client().get(new.address).getvalue() == b"uno"

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
 from typing import Any
 
 from django.contrib import messages
 from django.db.models import QuerySet
-from django.http import Http404
+from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, re_path
 from django.utils.translation import gettext as _
@@ -18,6 +19,9 @@ from tequio.kit.prepared import prepared
 from tequio.people.queries import Officer, Request, Visitor
 from tequio.plans import queries as plan_queries
 from tequio.plans.models import ActionPlan, Commitment, Milestone
+from tequio.web.forms import RefusableForm
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
 
 
 def plan_of(request: Request, public_id: str) -> ActionPlan:
@@ -70,3 +74,23 @@ def route_page(kind: str, view: Any, name: str, tail: str = "", **kwargs: str) -
     pattern = re_path(thing, view, kwargs or None, name=name)
     assert isinstance(pattern, URLPattern)  # noqa: S101 - a view makes a pattern, an include would make a resolver
     return pattern
+
+
+def ask_to_resubmit(
+    request: Request, piece: Piece, form: RefusableForm, action: Callable[..., Any], back: Link
+) -> HttpResponse:
+    """Ask before a withdrawn piece of any kind is handed in again as it was."""
+    return answer_form(
+        request,
+        form,
+        action,
+        title=_("Hand in “%(title)s” again?") % {"title": piece.title},
+        lede=_(
+            "The same file or link, with the same words, is handed in today and waits for its review. "
+            "The page and the public record still show that it was withdrawn."
+        ),
+        links=[Link(_("See what you handed in"), piece.address)],
+        button=_("Hand it in again"),
+        back=back,
+        done=_("The evidence was handed in. Somebody of another institution will review it."),
+    )

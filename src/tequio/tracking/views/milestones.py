@@ -30,11 +30,10 @@ from tequio.tracking import actions, policies, queries
 from tequio.tracking.forms import EvidenceForm, ReportForm, ResubmissionForm, ReviewForm
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.counts import list_counted
-from tequio.tracking.views.asked import milestone_of, warn_of_personal_data
+from tequio.tracking.views.asked import ask_to_resubmit, milestone_of, warn_of_personal_data
 from tequio.tracking.vocab import Left, Status
 from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import canonical, page
-from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
 
@@ -149,20 +148,9 @@ def resubmit(request: Request, public_id: str, slug: str, evidence_id: str) -> H
     piece = get_object_or_404(Evidence, milestone=found, public_id=evidence_id)
     require(policies.can_resubmit_evidence(request.actor, piece))
     completes = set(queries.evidence_lacking(found)) <= {piece.kind, queries.ANY_KIND}
-    return answer_form(
-        request,
-        ResubmissionForm(posted(request), finished_on=queries.day_of_undone_end(found) if completes else None),
-        partial(actions.resubmit_evidence, evidence=piece),
-        title=_("Hand in “%(title)s” again?") % {"title": piece.title},
-        lede=_(
-            "The same file or link, with the same words, is handed in today and waits for its review. "
-            "The page and the public record still show that it was withdrawn."
-        ),
-        links=[Link(_("See what you handed in"), piece.address)],
-        button=_("Hand it in again"),
-        back=Link(str(found), found.get_absolute_url() + "#evidence"),
-        done=_("The evidence was handed in. Somebody of another institution will review it."),
-    )
+    form = ResubmissionForm(posted(request), finished_on=queries.day_of_undone_end(found) if completes else None)
+    back = Link(str(found), found.get_absolute_url() + "#evidence")
+    return ask_to_resubmit(request, piece, form, partial(actions.resubmit_evidence, evidence=piece), back)
 
 
 def _find_piece(request: Request, milestone: Milestone, public_id: str) -> Evidence:

@@ -2,9 +2,11 @@
 
 from tequio.tracking.formats.actions.filled import (
     prove_indicator,
+    resubmit_proof,
     review_indicator,
     state_indicator_copy,
     submit_format,
+    withdraw_proof,
 )
 from tequio.tracking.formats.actions.formats import (
     adopt_formats,

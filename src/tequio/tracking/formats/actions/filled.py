@@ -24,6 +24,7 @@ from tequio.tracking.formats.events import (
     FormatEvidenceCopied,
     FormatEvidenceReviewed,
     FormatEvidenceSubmitted,
+    FormatEvidenceWithdrawn,
     FormatFilled,
 )
 from tequio.tracking.formats.models import FilledFormat, FormatEvidence
@@ -89,14 +90,8 @@ def review_indicator(
     at: datetime,
 ) -> FormatEvidence:
     """Accept a piece of evidence of an indicator, or return it with a reason."""
-    filled = _lock_filled_format(piece.filled)
-    piece = reload_row(
-        FormatEvidence.objects.select_related(
-            "office__institution", "file__original", "file__public_copy", "file__screening"
-        ),
-        piece.pk,
-    )
-    piece.filled = filled
+    piece = _lock_proof(piece)
+    filled = piece.filled
     require(policies.can_review_indicator(actor, piece))
     is_accepted, piece.reason = checks.ruling(decision, reason)
     if is_accepted:
@@ -115,6 +110,30 @@ def review_indicator(
 
 
 @transaction.atomic
+def withdraw_proof(*, piece: FormatEvidence, actor: Actor, at: datetime) -> None:
+    """Take back evidence of an indicator that nobody has reviewed yet."""
+    piece = _lock_proof(piece)
+    require(policies.can_withdraw_proof(actor, piece))
+    piece.state = EvidenceState.WITHDRAWN
+    piece.save(update_fields=["state"])
+    fact = FormatEvidenceWithdrawn(**_piece_event_fields(piece, actor), kind=piece.kind, evidence=piece.proofs)
+    record(fact, actor=actor, at=at)
+
+
+@transaction.atomic
+def resubmit_proof(*, piece: FormatEvidence, actor: Actor, at: datetime) -> FormatEvidence:
+    """Hand in again, as it was, evidence of an indicator that was withdrawn."""
+    piece = _lock_proof(piece)
+    require(policies.can_resubmit_proof(actor, piece))
+    again = checks.take_again(piece, place=piece.filled.commitment.plan.jurisdiction, actor=officer(actor), at=at)
+    again.heir = None
+    again.save()
+    fact = FormatEvidenceSubmitted(**_piece_event_fields(again, actor), kind=again.kind, evidence=again.proofs)
+    record(fact, actor=actor, at=at)
+    return again
+
+
+@transaction.atomic
 def state_indicator_copy(*, piece: FormatEvidence, actor: Actor, at: datetime) -> None:
     """Tell the record of the public copy that accepted evidence has, if the last fact about it cites another one."""
     require(can_state_copy(actor))
@@ -124,6 +143,14 @@ def state_indicator_copy(*, piece: FormatEvidence, actor: Actor, at: datetime) -
         return
     about = _event_fields(filled) | {"indicator": piece.indicator, "piece": piece.urn}
     record(FormatEvidenceCopied(**about, evidence=piece.proofs), actor=actor, at=at)
+
+
+def _lock_proof(piece: FormatEvidence) -> FormatEvidence:
+    filled = _lock_filled_format(piece.filled)
+    related = ("office__institution", "file__original", "file__public_copy", "file__screening")
+    found = reload_row(FormatEvidence.objects.select_related(*related), piece.pk)
+    found.filled = filled
+    return found
 
 
 def _lock_filled_format(filled: FilledFormat) -> FilledFormat:

@@ -170,7 +170,7 @@ def find_unmended(institution: int) -> QuerySet[FormatEvidence]:
         indicator=OuterRef("indicator"),
         submitted_at__gte=OuterRef("reviewed_at"),
         pk__gt=OuterRef("pk"),
-    )
+    ).exclude(state=EvidenceState.WITHDRAWN)
     back = FormatEvidence.objects.filter(~Exists(since), match_holder(institution), state=EvidenceState.RETURNED)
     own = keep_if_any(back).filter(public("filled__commitment__"))
     return own.select_related(*_LOADED).order_by("-submitted_at", "-pk")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -27,10 +28,12 @@ from tequio.tracking.formats.models import FilledFormat, FormatEvidence
 from tequio.tracking.formats.views.formats import format_of
 from tequio.tracking.forms import ReviewForm
 from tequio.tracking.queries.counts import list_counted
-from tequio.tracking.views.asked import commitment_of, warn_of_personal_data
+from tequio.tracking.views.asked import ask_to_resubmit, commitment_of, warn_of_personal_data
 from tequio.tracking.views.downloads import hand_over_records
-from tequio.web.forms import posted
+from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
 
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
 
@@ -109,6 +112,37 @@ def review(request: Request, public_id: str, slug: str, filled_id: str, piece_id
             messages.success(request, _("Your review is saved, with your role and the date."))
             return redirect(f"{found.get_absolute_url()}#p-{piece.public_id}")
     return _show_filled_format(request, found, reviewed=(piece.pk, form))
+
+
+@login_required
+def withdraw(request: Request, public_id: str, slug: str, filled_id: str, piece_id: str) -> HttpResponse:
+    """Withdraw evidence of an indicator that nobody reviewed yet, after asking."""
+    found = filled_of(request, public_id, filled_id)
+    piece = get_object_or_404(found.evidence, public_id=piece_id)
+    require(policies.can_withdraw_proof(request.actor, piece))
+    return answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.withdraw_proof, piece=piece),
+        title=_("Withdraw the evidence “%(title)s”?") % {"title": piece.title},
+        lede=_(
+            "Nobody will review it, and the public record will say that it was withdrawn. You can hand it in again."
+        ),
+        button=_("Withdraw the evidence"),
+        is_danger=True,
+        back=Link(found.label, piece.get_absolute_url()),
+        done=_("The evidence was withdrawn. The record still shows that it was handed in."),
+    )
+
+
+@login_required
+def resubmit(request: Request, public_id: str, slug: str, filled_id: str, piece_id: str) -> HttpResponse:
+    """Hand in withdrawn evidence of an indicator again, as it was."""
+    found = filled_of(request, public_id, filled_id)
+    piece = get_object_or_404(found.evidence, public_id=piece_id)
+    require(policies.can_resubmit_proof(request.actor, piece))
+    again, back = partial(actions.resubmit_proof, piece=piece), Link(found.label, piece.get_absolute_url())
+    return ask_to_resubmit(request, piece, RefusableForm(posted(request)), again, back)
 
 
 def compare(request: Request, public_id: str, slug: str, format_id: str, form: str = "") -> HttpResponse:
@@ -190,11 +224,19 @@ def _show_filled_format(
             (row, [(piece, reviews.get(piece.pk), screenings.get(piece.file_id or 0)) for piece in row.pieces])
             for row in rows
         ],
+        **_offer_ways_back(request, [piece for row in rows for piece in row.pieces]),
         form=form or _evidence_form(request, found),
         judges=queries.reviewers_of_format(found, request.actor, clock.now()),
         may_fill=policies.can_fill_format(request.actor, found),
         mark=record.about(found.commitment.urn),
     )
+
+
+def _offer_ways_back(request: Request, pieces: Sequence[FormatEvidence]) -> dict[str, Any]:
+    return {
+        "to_withdraw": [one for one in pieces if policies.can_withdraw_proof(request.actor, one)],
+        "to_resubmit": [one for one in pieces if policies.can_resubmit_proof(request.actor, one)],
+    }
 
 
 def _evidence_form(request: Request, found: FilledFormat) -> IndicatorEvidenceForm | None:
