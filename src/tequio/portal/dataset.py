@@ -34,6 +34,7 @@ from tequio.diagnostics.events import BriefWithdrawn
 from tequio.diagnostics.requests.events import RequestReportWithdrawn
 from tequio.drafting.events import DraftWithdrawn
 from tequio.formalities.correspondence.events import LetterWithdrawn
+from tequio.formalities.signing.events import ScanRemoved
 from tequio.forum.joining.events import InterestRemoved
 from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
@@ -77,7 +78,7 @@ TAKEN_BACK = (
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
-    ReportWithdrawn, RequestReportWithdrawn,
+    ReportWithdrawn, RequestReportWithdrawn, ScanRemoved,
     VersionErased, VersionWithdrawn, BriefWithdrawn,
 )  # fmt: skip
 _TAKING_BACK = (

@@ -66,6 +66,17 @@ class PactEnacted(Fact):
     text: str
 
 
+class PactSuspended(Fact):
+    """A signature was taken off its sheet, so it is in signature again."""
+
+    name = "agreements.pact-suspended"
+    topic = Topic.PROMISES
+    sentence = _("%(actor)s noted that a data agreement is not in force: it lacks a signature.")
+    shown = _PACT
+
+    text: str
+
+
 class PromiseLinked(Fact):
     """A promise is kept by a `dataset` of the catalogue, or by none any more."""
 

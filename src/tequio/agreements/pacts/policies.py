@@ -46,7 +46,13 @@ def can_delete_pact(actor: Actor, pact: Pact) -> Decision:
 
 
 def can_recall_pact(actor: Actor, pact: Pact) -> Decision:
-    """Take it back from signature."""
+    """Take it back from signature, unless it was in force before."""
+    if pact.state == PactState.SIGNING and pact.is_public:
+        return no(_("It was published, and lost a signature: get that signature, or end the agreement."))
+    return _can_settle_signing(actor, pact)
+
+
+def _can_settle_signing(actor: Actor, pact: Pact) -> Decision:
     if pact.state != PactState.SIGNING:
         return no(_("This data agreement is not in signature."))
     return can_keep_pacts(actor, pact.jurisdiction_id)
@@ -54,15 +60,17 @@ def can_recall_pact(actor: Actor, pact: Pact) -> Decision:
 
 def can_enact_pact(actor: Actor, pact: Pact) -> Decision:
     """Put it in force: unlike an act, it needs every signature."""
-    allowed = can_recall_pact(actor, pact)
+    allowed = _can_settle_signing(actor, pact)
     if allowed and not (pact.instrument and all(one.is_signed for one in list_lines(pact.instrument))):
+        if pact.is_public:
+            return can_recall_pact(actor, pact)
         return no(_("Every party must sign it. If one will not, withdraw it from signature."))
     return allowed
 
 
 def can_end_pact(actor: Actor, pact: Pact) -> Decision:
     """End one that is in force, or give up one that came back from signature."""
-    if not pact.number or pact.state not in (PactState.PROPOSED, PactState.IN_FORCE):
+    if not pact.number or pact.state == PactState.ENDED or (pact.state == PactState.SIGNING and not pact.is_public):
         return no(_("Only one that is in force, or came back from signature, can be ended."))
     return can_keep_pacts(actor, pact.jurisdiction_id)
 

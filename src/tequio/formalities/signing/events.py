@@ -34,6 +34,13 @@ class SheetChanged(Trace):
     sentence = _("%(actor)s wrote on the signature sheet of a document that is not public.")
 
 
+class ScanDrafted(Trace):
+    """A scan waits to be looked at, or waits no more."""
+
+    name = "formalities.scan-drafted"
+    sentence = _("%(actor)s brought or discarded a scan that signs nothing yet.")
+
+
 class InstrumentFrozen(Fact):
     """A PDF, which `sha256` names, was put to so many `lines`."""
 
@@ -72,6 +79,32 @@ class LinesSettled(Fact):
     lines: tuple[int, ...]
     how: str
     is_complete: bool
+    text: str
+
+
+class SheetCorrected(Fact):
+    """What the sheet said of some `lines` was wrong, and they wait again. Its text keeps what they said, and why."""
+
+    name = "formalities.sheet-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected a signature sheet.")
+    shown = _SHOWN
+
+    sha256: str
+    lines: tuple[int, ...]
+    text: str
+
+
+class ScanRemoved(Fact):
+    """The same, and a scan was taken down, or replaced by another. The text of the sheet keeps its SHA-256."""
+
+    name = "formalities.scan-removed"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected a signature sheet, and took down a scan.")
+    shown = _SHOWN
+
+    sha256: str
+    lines: tuple[int, ...]
     text: str
 
 

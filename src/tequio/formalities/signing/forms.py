@@ -16,9 +16,12 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 from django.views.decorators.debug import sensitive_variables
 
+from tequio.files.models import File
+from tequio.files.vocab import SCAN_FIELD
 from tequio.formalities.signing import signer
-from tequio.formalities.signing.models import Instrument
-from tequio.formalities.signing.vocab import FRESH_FOR, MOST_KEY_BYTES, MOST_TRIES
+from tequio.formalities.signing.models import Instrument, Signatory
+from tequio.formalities.signing.queries import Sheet
+from tequio.formalities.signing.vocab import FRESH_FOR, MOST_KEY_BYTES, MOST_TRIES, NOTED
 from tequio.kit.clock import now
 from tequio.web.fields import DayInput
 from tequio.web.forms import RefusableForm, posted, reason_field
@@ -150,25 +153,77 @@ class SignedPdfForm(_SigningForm):
 
 
 class ScanForm(RefusableForm):
-    """A scan, and which lines it bears."""
+    """A scan, which is looked at before it signs anything."""
 
     upload = forms.FileField(
         label=_("The scan"),
         help_text=_(
-            "A PDF or a picture. Next you see it and say whether it shows personal data; until then it is private."
+            "A PDF or a picture. Next you see it and tick whose signatures it bears; until then it is private."
         ),
         widget=forms.FileInput(attrs={"accept": ".pdf,.jpg,.jpeg,.png,.webp"}),
     )
-    signed_on = forms.DateField(label=_("The day on which they signed"), widget=DayInput)
 
     def __init__(self, request: Any, instrument: Instrument) -> None:
-        today = instrument.jurisdiction.day_of(now())
-        super().__init__(posted(request), request.FILES or None, initial={"signed_on": today})
-        lines = [(one.order, str(one)) for one in instrument.signatories.all() if not one.is_signed]
-        self.fields["numbers"] = forms.TypedMultipleChoiceField(
-            label=_("Whose signatures it bears"), choices=lines, coerce=int, widget=forms.CheckboxSelectMultiple
-        )
-        self.order_fields(["upload", "numbers"])
+        del instrument
+        super().__init__(posted(request), request.FILES or None)
+
+
+def _tick_lines(label: Any, lines: list[tuple[int, str]], **more: Any) -> forms.Field:
+    widget = forms.CheckboxSelectMultiple
+    return forms.TypedMultipleChoiceField(label=label, choices=lines, coerce=int, widget=widget, **more)
+
+
+def _name_line(line: Signatory) -> str:
+    return ", ".join(filter(None, (line.name, str(line))))
+
+
+class ReviewForm(RefusableForm):
+    """Which lines the scan on the page bears, and who may read it."""
+
+    seen = forms.CharField(widget=forms.HiddenInput)
+    signed_on = forms.DateField(label=_("The day on which they signed"), widget=DayInput)
+    shows_personal_data = forms.TypedChoiceField(**SCAN_FIELD, widget=forms.RadioSelect)
+
+    def __init__(self, data: Any, instrument: Instrument, scan: File, replaces: File | None) -> None:
+        lines = list(instrument.signatories.all())
+        borne = [one for one in lines if replaces and one.scan == replaces]
+        day = borne[0].signed_on if borne else instrument.jurisdiction.day_of(now())
+        super().__init__(data, initial={"signed_on": day, "numbers": [one.order for one in borne]})
+        # Another scan may have come meanwhile: the form names the one that its page shows.
+        self.fields["seen"].initial = scan.public_id
+        offered = [(one.order, _name_line(one)) for one in lines if not one.is_signed or one in borne]
+        self.fields["numbers"] = _tick_lines(_("Whose signatures it bears"), offered)
+        self.order_fields(["numbers"])
+        if replaces:
+            self.fields["reason"] = reason_field()
+
+
+class CorrectionForm(RefusableForm):
+    """Which lines were noted by mistake, and which scans are taken down."""
+
+    reason = reason_field()
+
+    def __init__(self, data: Any, sheet: Sheet) -> None:
+        super().__init__(data)
+        lines = [
+            (one.order, f"{_name_line(one)}: {one.get_state_display()}") for one in sheet.lines if one.state in NOTED
+        ]
+        self.fields["numbers"] = _tick_lines(_("Noted by mistake"), lines, required=bool(not sheet.scans))
+        self.scans = {one.public_id: one for one in sheet.scans}
+        if self.scans:
+            self.fields["scans"] = forms.MultipleChoiceField(
+                label=_("Scans to take down"),
+                help_text=_("Every signature that one bears comes off the sheet with it."),
+                choices=[(name, one.name) for name, one in self.scans.items()],
+                widget=forms.CheckboxSelectMultiple,
+                required=False,
+            )
+        self.order_fields(["numbers", "scans"])
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The lines, the files and the reason."""
+        return self.cleaned_data | {"scans": [self.scans[one] for one in self.cleaned_data.get("scans", ())]}
 
 
 class WhyForm(RefusableForm):

@@ -41,6 +41,10 @@ class Instrument(models.Model):
     completed_at = models.DateTimeField(null=True, blank=True)
     voided_at = models.DateTimeField(null=True, blank=True)
     reason = models.TextField(blank=True)
+    # A scan that its keeper has yet to look at: it signs nothing, and nobody else sees it.
+    draft_scan = models.ForeignKey(File, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # Each has `at`, its `reason`, its `lines` as they stood before, and the SHA-256 of the scans that were `removed`.
+    corrections = models.JSONField(default=list, blank=True)
 
     def __str__(self) -> str:
         return self.title

@@ -4,9 +4,10 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.files.models import File
 from tequio.formalities.signing import queries
 from tequio.formalities.signing.models import Instrument, Signatory
-from tequio.formalities.signing.vocab import InstrumentState
+from tequio.formalities.signing.vocab import NOTED, InstrumentState
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -39,7 +40,23 @@ def can_void_instrument(actor: Actor, instrument: Instrument) -> Decision:
     """Take it back: the same, unless it is final."""
     if instrument.is_final:
         return no(_("This document cannot be voided: it is corrected by an addendum."))
-    return can_keep_sheet(actor, instrument)
+    if (allowed := can_keep_sheet(actor, instrument)) and instrument.corrections and queries.list_stakes(instrument):
+        return no(_("This document cannot be voided: something public rests on it."))
+    return allowed
+
+
+def can_correct_sheet(actor: Actor, instrument: Instrument) -> Decision:
+    """Take back what was noted by mistake, or replace a scan: whoever keeps it, also after its signing ended."""
+    if instrument.state == InstrumentState.VOID:
+        return no(_CLOSED[instrument.state])
+    if not any(one.state in NOTED for one in queries.list_lines(instrument)):
+        return no(_("This sheet has no scan and no note that could be corrected."))
+    return can_keep_instrument(actor, instrument)
+
+
+def can_bring_scan(actor: Actor, instrument: Instrument, replaces: File | None) -> Decision:
+    """Bring a scan for lines that wait, or in place of another."""
+    return can_correct_sheet(actor, instrument) if replaces else can_keep_sheet(actor, instrument)
 
 
 def can_sign_line(actor: Actor, line: Signatory) -> Decision:

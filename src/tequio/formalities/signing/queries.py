@@ -5,14 +5,16 @@ from __future__ import annotations
 import hashlib
 from collections.abc import Collection, Iterable
 from dataclasses import dataclass
+from datetime import datetime
 from typing import Any
 
 from django.db.models import Prefetch, Q, QuerySet
+from django.utils.dateparse import parse_date
 
 from tequio.files import queries as files
 from tequio.files.models import Blob, File
 from tequio.formalities.signing.models import Instrument, Signatory
-from tequio.formalities.signing.vocab import InstrumentState, LineState, Match
+from tequio.formalities.signing.vocab import NOTED, InstrumentState, LineState, Match
 from tequio.kit.actor import Actor, System
 from tequio.kit.canonical import encode_document
 from tequio.kit.slot import Slot
@@ -27,6 +29,10 @@ from tequio.web.ways import Link
 keepers: Slot[[Actor, Instrument], Any] = Slot("formalities.keepers")
 # And the way to what an instrument is the paper of, for whoever keeps that: it may be private.
 kept_pages: Slot[[Actor, Instrument], Link | None] = Slot("formalities.kept_pages")
+# And what public thing rests on its signatures, in a sentence that says what happens to it without one of them.
+stakes: Slot[[Instrument], str | None] = Slot("formalities.stakes")
+# Whoever rested something on them undoes that, in the transaction that takes a signature off.
+undoers: Slot[[Instrument, datetime], None] = Slot("formalities.undoers")
 
 
 @dataclass(frozen=True)
@@ -37,6 +43,7 @@ class Sheet:
     lines: list[Signatory]
     mine: list[Signatory]
     may_keep: bool
+    may_correct: bool = False
 
     @property
     def signed(self) -> int:
@@ -47,6 +54,22 @@ class Sheet:
     def scans(self) -> list[File]:
         """The scans of signatures on paper, each once."""
         return list(dict.fromkeys(one.scan for one in self.lines if one.scan))
+
+    @property
+    def corrections(self) -> list[dict[str, Any]]:
+        """What stood on the sheet before each correction, in words."""
+        said = dict(LineState.choices)
+        return [
+            one
+            | {"at": datetime.fromisoformat(one["at"])}
+            | {
+                "lines": [
+                    line | {"state": said[line["state"]], "signed_on": parse_date(line["signed_on"])}
+                    for line in one["lines"]
+                ]
+            }
+            for one in self.instrument.corrections
+        ]
 
 
 def _whole_lines() -> QuerySet[Signatory]:
@@ -106,7 +129,15 @@ def read_sheet(instrument: Instrument, actor: Actor, *, is_keeper: bool | None =
     """Return who signed an instrument, how and when, and what a reader may do; a room may know who `is_keeper`."""
     lines, is_open = list_lines(instrument), instrument.state == InstrumentState.OPEN
     mine = [one for one in lines if is_open and not one.is_signed and holds_line(actor, one)]
-    return Sheet(instrument, lines, mine, is_open and (keeps(actor, instrument) if is_keeper is None else is_keeper))
+    is_mendable = instrument.state != InstrumentState.VOID and any(one.state in NOTED for one in lines)
+    if is_keeper is None:
+        is_keeper = (is_open or is_mendable) and keeps(actor, instrument)
+    return Sheet(instrument, lines, mine, is_open and is_keeper, is_mendable and is_keeper)
+
+
+def list_stakes(instrument: Instrument) -> list[str]:
+    """Say what happens to all that rests on an instrument if it loses a signature."""
+    return [str(one) for one in stakes.ask(instrument) if one]
 
 
 def read_pdf(blob: Blob) -> bytes:
@@ -150,12 +181,14 @@ def write_text(instrument: Instrument) -> tuple[str, str]:
         "reason": instrument.reason,
         "lines": describe_lines(instrument),
     }
-    return encode_document(told)
+    return encode_document(told | ({"corrections": instrument.corrections} if instrument.corrections else {}))
 
 
 def match_file(instrument: Instrument, data: bytes) -> Match:
     """Say what some bytes are to an instrument. They are hashed, and never opened."""
-    known: dict[str | None, Match] = {}
+    known: dict[str | None, Match] = {
+        sha256: Match.REMOVED for one in instrument.corrections for scan in one["removed"] for sha256 in scan.values()
+    }
     for line in list_lines(instrument):
         known[line.edition_id] = Match.EARLIER
         if line.scan:
@@ -197,13 +230,17 @@ def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
 
 
 def _instruments_of(pks: Collection[int]) -> dict[int, Instrument]:
-    lines = Signatory.objects.filter(scan__in=pks).select_related("instrument__jurisdiction")
-    return {one.scan_id: one.instrument for one in lines if one.scan_id}
+    found = Signatory.objects.filter(Q(scan__in=pks) | Q(instrument__draft_scan__in=pks))
+    lines = found.select_related("instrument__jurisdiction")
+    return {
+        pk: one.instrument for one in lines for pk in (one.scan_id, one.instrument.draft_scan_id) if pk and pk in pks
+    }
 
 
 def scans_visible(pks: Collection[int], actor: Actor) -> set[int]:
     """Keep the scans that somebody may see."""
-    return {pk for pk, one in _instruments_of(pks).items() if shows_files(actor, one)}
+    found = _instruments_of(pks).items()
+    return {pk for pk, one in found if (keeps if pk == one.draft_scan_id else shows_files)(actor, one)}
 
 
 def scans_kept(pks: Collection[int], actor: Actor) -> set[int]:

@@ -13,9 +13,10 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.debug import sensitive_post_parameters
-from django.views.decorators.http import require_safe
+from django.views.decorators.http import require_POST, require_safe
 
-from tequio.files.queries import screenings_for
+from tequio.files.models import File
+from tequio.files.queries import list_scans, screenings_for
 from tequio.formalities.signing import actions, forms, policies, queries
 from tequio.formalities.signing.models import Instrument, Signatory
 from tequio.formalities.signing.vocab import Match
@@ -26,7 +27,7 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, posted
-from tequio.web.page import page
+from tequio.web.page import keep_private, page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
@@ -45,6 +46,8 @@ def show_instrument(request: Request, public_id: str) -> HttpResponse:
         kept_page=next(filter(None, queries.kept_pages.ask(request.actor, instrument)), None),
         shows_files=queries.shows_files(request.actor, instrument),
         screenings=screenings_for(request.actor, [one.pk for one in sheet.scans]).values(),
+        may_void=sheet.may_keep and policies.can_void_instrument(request.actor, instrument),
+        has_draft=instrument.draft_scan_id and queries.keeps(request.actor, instrument),
         form=forms.CheckForm(),
         mark=record.about(instrument.urn) if instrument.is_public else None,
     )
@@ -55,7 +58,7 @@ def check_copy(request: Request, public_id: str) -> HttpResponse:
     instrument = _find_instrument(request, public_id)
     form = forms.CheckForm(posted(request), request.FILES or None)
     match = queries.match_file(instrument, form.cleaned_data["upload"]) if form.is_valid() else None
-    is_same = match not in (Match.EXTENDED, Match.OTHER)
+    is_same = match not in (Match.REMOVED, Match.EXTENDED, Match.OTHER)
     return page(
         request, "formalities/signing/check.html", instrument=instrument, form=form, match=match, is_same=is_same
     )
@@ -121,7 +124,7 @@ def note_unsigned(request: Request, public_id: str, number: str) -> HttpResponse
         forms.WhyForm(posted(request)),
         partial(actions.note_unsigned, signatory=line),
         title=title,
-        lede=_("%(line)s. Once no line is pending, the sheet is closed for good.") % {"line": line},
+        lede=_("%(line)s. Once no line is pending, the sheet is closed.") % {"line": line},
         button=title,
         back=_back_to(line.instrument),
         done=_("The sheet says why this line is not signed."),
@@ -130,18 +133,76 @@ def note_unsigned(request: Request, public_id: str, number: str) -> HttpResponse
 
 @login_required
 def add_scan(request: Request, public_id: str) -> HttpResponse:
-    """Bring the scan of signatures on paper."""
+    """Bring the scan of signatures on paper, or the one that replaces another, and go on to look at it."""
     instrument = _find_instrument(request, public_id)
-    require(policies.can_keep_sheet(request.actor, instrument))
+    replaces = _find_replaced(request, instrument)
+    require(policies.can_bring_scan(request.actor, instrument, replaces))
     return answer_form(
         request,
         forms.ScanForm(request, instrument),
-        partial(actions.add_scan, instrument=instrument),
-        title=_("Add signatures on paper"),
-        lede=_("In your role, you attest that the signatures were made on this same document. This cannot be undone."),
+        partial(actions.draft_scan, instrument=instrument, replaces=replaces),
+        title=_("Replace the scan") if replaces else _("Add signatures on paper"),
+        button=_("Look at it first"),
+        back=_back_to(instrument),
+        then=lambda _made: redirect(_address_scan(instrument, "instrument_review", replaces)),
+    )
+
+
+@login_required
+def review_scan(request: Request, public_id: str) -> HttpResponse:
+    """Show the scan that was brought, and ask whose signatures it bears."""
+    instrument = _find_instrument(request, public_id)
+    replaces = _find_replaced(request, instrument)
+    require(policies.can_bring_scan(request.actor, instrument, replaces))
+    if (scan := instrument.draft_scan) is None:
+        return redirect(_address_scan(instrument, "instrument_scan", replaces))
+    answer = answer_form(
+        request,
+        forms.ReviewForm(posted(request), instrument, scan, replaces),
+        partial(actions.take_scan, instrument=instrument, replaces=replaces),
+        title=_("Is this the right scan?"),
+        template="formalities/signing/review.html",
+        warnings=_list_losses(instrument, is_replaced=True) if replaces else (),
+        scan=scan,
+        pictures=list_scans(scan),
+        instrument=instrument,
+        other_url=_address_scan(instrument, "instrument_scan", replaces),
         back=_back_to(instrument),
         done=_("The scan is kept, and the sheet says whose signatures it bears."),
-        then=_redirect_to_scan,
+    )
+    return keep_private(answer)
+
+
+@require_POST
+@login_required
+def discard_scan(request: Request, public_id: str) -> HttpResponse:
+    """Erase the scan that was brought and never signed anything."""
+    instrument = _find_instrument(request, public_id)
+    actions.draft_scan(instrument=instrument, upload=None, actor=request.actor, at=now())
+    messages.success(request, _("The scan was discarded. It was never public."))
+    return redirect(instrument)
+
+
+@login_required
+def correct_sheet(request: Request, public_id: str) -> HttpResponse:
+    """Take off the sheet what was noted by mistake, or take down a scan."""
+    instrument = _find_instrument(request, public_id)
+    require(policies.can_correct_sheet(request.actor, instrument))
+    sheet, replace = queries.read_sheet(instrument, request.actor), _("Replace “%(name)s” with another scan")
+    return answer_form(
+        request,
+        forms.CorrectionForm(posted(request), sheet),
+        partial(actions.correct_sheet, instrument=instrument),
+        title=_("Correct the signature sheet"),
+        lede=_("The lines that you tick wait for their signature again. The sheet keeps what they said before."),
+        warnings=_list_losses(instrument, is_replaced=False) if sheet.scans else (),
+        links=[
+            Link(replace % {"name": one.name}, _address_scan(instrument, "instrument_scan", one)) for one in sheet.scans
+        ],
+        button=_("Correct the signature sheet"),
+        is_danger=True,
+        back=_back_to(instrument),
+        done=_("The sheet is corrected, and says what stood before."),
     )
 
 
@@ -175,9 +236,21 @@ def _answer_signing(
     return page(request, "formalities/signing/sign.html", line=line, form=form, way=way, **more)
 
 
-def _redirect_to_scan(instrument: Instrument) -> HttpResponse:
-    scans = instrument.signatories.exclude(scan=None).values_list("scan__public_id", flat=True)
-    return redirect("files:sharing", public_id=scans.latest("scan_id"))
+def _find_replaced(request: Request, instrument: Instrument) -> File | None:
+    borne = {one.scan.public_id: one.scan for one in instrument.signatories.all() if one.scan}
+    return borne.get(request.GET.get("reemplaza", ""))
+
+
+def _address_scan(instrument: Instrument, name: str, replaces: File | None) -> str:
+    return instrument.address(name) + (f"?reemplaza={replaces.public_id}" if replaces else "")
+
+
+def _list_losses(instrument: Instrument, *, is_replaced: bool) -> list[Link]:
+    """Say what a correction cannot give back."""
+    erased = _("A scan that is taken down, or bears no signature any more, is erased for good. Its fingerprint stays.")
+    if is_replaced:
+        erased = _("The earlier scan is erased for good; its fingerprint stays. A line that you untick waits again.")
+    return [Link(one, "") for one in (erased, *queries.list_stakes(instrument))]
 
 
 def _back_to(instrument: Instrument) -> Link:

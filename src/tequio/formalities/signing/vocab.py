@@ -36,6 +36,8 @@ class LineState(models.TextChoices):
 
 
 SIGNED = frozenset({LineState.PLATFORM, LineState.PADES, LineState.SCAN})
+# What somebody only said of a line. A signature by two steps or by certificate proves itself, and is never taken off.
+NOTED = frozenset({LineState.SCAN, LineState.DECLINED, LineState.UNSIGNED})
 
 
 class Match(models.TextChoices):
@@ -45,5 +47,6 @@ class Match(models.TextChoices):
     SIGNED = "signed", _("It is an exact copy of the signed document, with all the signatures by certificate.")
     EARLIER = "earlier", _("It is an exact copy of the signed document, but it lacks later signatures.")
     SCAN = "scan", _("It is the scan of the signatures on paper that this site keeps.")
+    REMOVED = "removed", _("It is a scan that was taken down. Do not rely on it: the signature sheet says why.")
     EXTENDED = "extended", _("It begins like this document, but what follows was changed or added. Do not rely on it.")
     OTHER = "other", _("It is not this document: the file differs in at least one detail.")

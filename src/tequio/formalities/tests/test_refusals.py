@@ -115,7 +115,7 @@ def test_a_sheet_needs_a_pdf_and_posts_and_says_once_why_a_line_is_unsigned(worl
     for wrong, words in (
         ({"pdf": b"Acta"}, "Only a PDF"),
         ({"signatories": []}, "has from 1 to"),
-        ({"signatories": [{"title": "Vocal"}] * (signing.MOST_LINES + 1)}, "has from 1 to"),
+        ({"signatories": [{"title": "Vocal"}] * (signing.sheets.MOST_LINES + 1)}, "has from 1 to"),
         ({"signatories": [{"title": " "}]}, "names a post"),
     ):
         with refused(words):

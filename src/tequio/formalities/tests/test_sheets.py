@@ -10,6 +10,7 @@ from types import SimpleNamespace
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
+from tequio.files.models import File
 from tequio.formalities.signing import actions, forms, lists, policies, queries, reactions, signer, slots, views
 from tequio.formalities.signing.signer import keys
 from tequio.formalities.tests import desks, worlds_signing
@@ -59,7 +60,7 @@ def test_a_sheet_is_frozen_with_its_lines_and_only_its_keepers_keep_it(w, monkey
     assert [queries.keeps(one, w.paper) for one in actors] == [True] * 3 + [False] * 3
     assert what_if(partial(queries.keeps, w.liaison, w.paper), w.paper, about=w.letter.urn)
     deny_all(actions, w.far.coordination, jurisdiction=w.place, instrument=w.paper, signatory=w.lines[0])
-    monkeypatch.setattr(actions, "MOST_LINES", 3)
+    monkeypatch.setattr(actions.sheets, "MOST_LINES", 3)
     for wrong, words in (
         ({"pdf": b"Acta"}, "Only a PDF"),
         ({"signatories": []}, "from 1 to 3"),
@@ -114,7 +115,7 @@ def test_each_line_says_how_when_and_by_whom_it_was_settled(w):
         sign(at=AT)
     holds(queries.read_sheet(w.paper, w.liaison), mine=[], signed=1)
     holds(*rows_of(lists.INSTRUMENTS, w.place), signatures=1, signatories=3, frozen_on=TODAY, state="open")
-    assert list(dict(forms.ScanForm(request_of(w.coordination, w.place), w.paper).fields["numbers"].choices)) == [1, 3]
+    assert list(dict(forms.ReviewForm(None, w.paper, File(), None).fields["numbers"].choices)) == [1, 3]
     data, later = make_pdf("Hoja de firmas."), w.by | {"at": AT + DAY}
     actions.add_scan(
         upload=SimpleUploadedFile("a.pdf", data), numbers=[1, 3], signed_on=TODAY, shows_personal_data=False, **later

@@ -82,13 +82,15 @@ def compare(instrument: Instrument, data: bytes) -> str:
 
 
 @pytest.mark.slow
-def test_three_ways_of_signing_end_in_a_sheet_that_nobody_changes(world: Any) -> None:
+def test_three_ways_of_signing_end_in_a_sheet_that_nobody_voids(world: Any) -> None:
     assert send_code(enter(world.coordination), world.instrument).status_code == 302
     worlds.sign_by_key(world.lines[1], world.liaison, AT)
     assert fresh(world).completed_at is None
-    sent = {"upload": SimpleUploadedFile("f.pdf", worlds.make_pdf("Firmas")), "numbers": 3, "signed_on": "2024-06-24"}
+    sent = {"upload": SimpleUploadedFile("f.pdf", worlds.make_pdf("Firmas"))}
     keeper = enter(world.coordination)
-    keeper.post(keeper.post(world.instrument.address("instrument_scan"), sent).url, {"shows_personal_data": "no"})
+    asked = keeper.post(world.instrument.address("instrument_scan"), sent).url
+    said = {"seen": fresh(world).draft_scan.public_id, "numbers": 3, "signed_on": "2024-06-24"}
+    keeper.post(asked, said | {"shows_personal_data": "no"})
 
     instrument, stranger = fresh(world), enter()
     assert (states(world), instrument.completed_at) == (["platform", "pades", "scan"], AT)
@@ -300,18 +302,19 @@ def test_a_scan_with_personal_data_is_shown_only_to_whoever_keeps_it(world: Any)
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("answer", "status"), [("", 403), ("yes", 403), ("no", 200)])
-def test_a_scan_is_private_until_its_keeper_has_seen_it(world: Any, answer: str, status: int) -> None:
+@pytest.mark.parametrize(
+    ("answer", "status", "state"), [("", 404, "waiting"), ("yes", 403, "scan"), ("no", 200, "scan")]
+)
+def test_a_scan_is_private_until_its_keeper_has_seen_it(world: Any, answer: str, status: int, state: str) -> None:
     keeper, upload = enter(world.coordination), SimpleUploadedFile("a.pdf", worlds.make_pdf())
-    sent = {"upload": upload, "numbers": [3], "signed_on": AT.date()}
-    asked = keeper.post(world.instrument.address("instrument_scan"), sent).url
-    scan = world.instrument.signatories.get(order=3).scan
-    assert enter().head(scan.get_absolute_url()).status_code == 403
+    asked = keeper.post(world.instrument.address("instrument_scan"), {"upload": upload}).url
+    scan = fresh(world).draft_scan
+    assert (enter().head(scan.get_absolute_url()).status_code, len(read_facts(world.instrument))) == (404, 1)
     assert f'<img src="/archivos/{scan.public_id}/imagenes/1"' in keeper.get(asked).text
 
-    keeper.post(asked, {"shows_personal_data": answer})
+    keeper.post(asked, {"seen": scan.public_id, "numbers": [3], "signed_on": AT.date(), "shows_personal_data": answer})
 
-    assert (enter().head(scan.get_absolute_url()).status_code, states(world)[2]) == (status, "scan")
+    assert (enter().head(scan.get_absolute_url()).status_code, states(world)[2]) == (status, state)
 
 
 def test_a_void_document_says_why_and_its_files_are_gone(world: Any) -> None:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
 from tequio.formalities.signing import queries as signing
+from tequio.formalities.signing.models import Instrument
 from tequio.forum.acts import policies, queries
 from tequio.forum.acts.lists import ACTS
 from tequio.forum.acts.models import Act, Addendum
@@ -43,6 +44,7 @@ def fill() -> None:
     files.judges.add(queries.keep_originals)
     files.uses.add(_find_uses)
     signing.keepers.add(queries.keeps_sheet)
+    signing.stakes.add(tell_stake)
     session_panels.add(show_act)
     session_addenda.add(list_addenda)
     waiting_matters.add(list_unapproved)
@@ -79,3 +81,11 @@ def list_unapproved(body: Body, at: datetime) -> list[Matter]:
 def _find_uses(pks: Collection[int]) -> dict[int, files.Use]:
     found = Act.objects.filter(original__in=pks).select_related("session__body__jurisdiction")
     return {one.original_id: files.Use(str(one.session), one.get_absolute_url()) for one in found if one.original_id}
+
+
+def tell_stake(instrument: Instrument) -> str | None:
+    """Say what an act loses with a signature."""
+    is_signed = instrument.completed_at and instrument.about.startswith(record.urn("act", ""))
+    return (
+        _("Without one of these signatures, the minutes say again that signatures are missing.") if is_signed else None
+    )

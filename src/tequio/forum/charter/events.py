@@ -75,6 +75,18 @@ class CharterEnacted(Fact):
     text: str
 
 
+class CharterSuspended(Fact):
+    """A version that was in force by its signatures lost one, and waits for its approval again."""
+
+    name = "forum.charter-suspended"
+    topic = Topic.RULES
+    sentence = _("%(actor)s noted that version %(number)s of the rules is not in force: it lacks a signature.")
+    shown = _RULES
+
+    number: int
+    text: str
+
+
 class CharterWithdrawn(Fact):
     """A version that was proposed will not be in force; its text says why."""
 

@@ -8,7 +8,9 @@ from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
 from tequio.formalities.signing import queries as signing
+from tequio.formalities.signing.models import Instrument
 from tequio.forum import queries as bodies
+from tequio.forum.charter import actions, policies
 from tequio.forum.charter.exports import print_reform
 from tequio.forum.charter.lists import CHARTERS, REFORMS
 from tequio.forum.charter.queries import charters, names
@@ -21,7 +23,7 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import Panel
 from tequio.gatherings.vocab import REPORT_NAMES
 from tequio.kit import finding
-from tequio.kit.actor import Actor
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.policy import Refused
@@ -38,6 +40,8 @@ def fill() -> None:
     files.visibility.add(charters.files_shown)
     files.judges.add(charters.files_judged)
     signing.keepers.add(charters.keeps_sheet)
+    signing.stakes.add(tell_stake)
+    signing.undoers.add(suspend_unsigned)
     record.resolvers.add(names.resolve_urns)
     printers.add(lambda: {"forum:reform": print_reform})
     finding.sources.add(names.findable_rules)
@@ -71,6 +75,18 @@ def hold_approval(agreement: Agreement, actor: Actor, at: datetime) -> None:
     if charter := charters.charters().filter(agreement=agreement).first():
         said = _("“%(rules)s” is in force by this agreement: first correct there how it was approved.")
         raise Refused("step", said % {"rules": charter})
+
+
+def tell_stake(instrument: Instrument) -> str | None:
+    """Say what rules lose with a signature."""
+    said = _("Without one of these signatures, the rules are no longer in force, and wait for approval again.")
+    return said if charters.find_signed(instrument) else None
+
+
+def suspend_unsigned(instrument: Instrument, at: datetime) -> None:
+    """Take out of force the rules that lost a signature."""
+    if (charter := charters.find_signed(instrument)) and policies.can_enact_charter(SYSTEM, charter):
+        actions.suspend_charter(charter=charter, actor=SYSTEM, at=at)
 
 
 def name_reforms(gathering: Gathering, actor: Actor) -> list[tuple[str, str]]:

@@ -48,6 +48,7 @@ def fill() -> None:
     application_panels.add(give_reasons)
     signing.keepers.add(find_kept_ruling)
     signing.kept_pages.add(find_kept_ruling)
+    signing.stakes.add(tell_stake)
     people.duties.add_if_used(list_owed_results)
     page.place_outcomes.add_if_used(tell_last_ruling)
     record.resolvers.add(queries.resolve_urns)
@@ -86,6 +87,12 @@ def give_reasons(application: Application, _actor: Actor, _at: datetime) -> Pane
     if not (ruling and queries.is_as_recorded(ruling)):
         return None
     return Panel(5, "practices/rulings/_reasons.html", queries.explain_results(ruling, [application])[0])
+
+
+def tell_stake(instrument: Instrument) -> str | None:
+    """Say what published results lose with a signature."""
+    said = _("Without one of these signatures, the published results are provisional until the sheet is closed again.")
+    return str(said) if instrument.is_public and instrument.about.startswith(record.urn("ruling", "")) else None
 
 
 def find_kept_ruling(actor: Actor, instrument: Instrument) -> Link | None:

@@ -8,6 +8,7 @@ from tequio.agreements.pacts.actions.course import (
     recall_pact,
     remind_party,
     send_pact,
+    suspend_pact,
 )
 from tequio.agreements.pacts.actions.proposing import delete_pact, remove_part, save_pact, save_party, save_promise
 from tequio.agreements.pacts.actions.wording import approve_template, delete_template, word_template

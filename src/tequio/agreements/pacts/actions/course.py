@@ -94,6 +94,18 @@ def enact_pact(*, pact: Pact, actor: Actor, at: datetime) -> Pact:
 
 
 @transaction.atomic
+def suspend_pact(*, instrument: Instrument, actor: Actor, at: datetime) -> None:
+    """Put the agreement in force whose sheet lost a signature in signature again. It stays public."""
+    require(policies.can_watch_terms(actor))
+    if (found := Pact.objects.filter(instrument=instrument, state=PactState.IN_FORCE).first()) is None:
+        return
+    pact = lock_pact(found.pk)
+    pact.state = PactState.SIGNING
+    pact.save()
+    record(events.PactSuspended(**_cite_pact(pact)), actor=actor, at=at)
+
+
+@transaction.atomic
 def link_promise(*, promise: PromisedDataset, dataset: Dataset | None, actor: Actor, at: datetime) -> None:
     """Say which dataset of the catalogue keeps a promise, or that none does. The same again changes nothing."""
     pact = lock_pact(promise.pact_id)

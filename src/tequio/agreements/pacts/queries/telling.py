@@ -85,6 +85,12 @@ def link_signed_pact(actor: Actor, instrument: Instrument) -> Link | None:
     return found[0].link if found and coordinates(actor, instrument.jurisdiction_id) else None
 
 
+def tell_stake(instrument: Instrument) -> str | None:
+    """Say what a public agreement loses with a signature."""
+    said = _("Without one of these signatures, the data agreement is not in force until it has them all again.")
+    return str(said) if _bare_pacts().filter(instrument=instrument, ended_on=None).exists() else None
+
+
 def findable_pacts() -> Source:
     """Return how agreements are found by the site search."""
     return Source(

@@ -7,6 +7,7 @@ from tequio.forum.charter.actions.charters import (
     draft_charter,
     enact_charter,
     propose_charter,
+    suspend_charter,
     withdraw_charter,
 )
 from tequio.forum.charter.actions.reforms import change_reform, change_topic, delete_reform, open_reform, publish_reform

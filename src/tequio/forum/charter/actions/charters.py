@@ -167,6 +167,19 @@ def withdraw_charter(*, charter: Charter, reason: str, actor: Actor, at: datetim
     return charter
 
 
+@transaction.atomic
+def suspend_charter(*, charter: Charter, actor: Actor, at: datetime) -> None:
+    """Let a version wait for approval again, since it lost a signature. Raises Refused while another is under way."""
+    charter = _lock_charter(charter)
+    require(policies.can_enact_charter(actor, charter))
+    if other := Charter.objects.filter(body=charter.body_id, state__in=UNDER_WAY).first():
+        said = _("These rules would wait for approval again, and only one version can: first settle “%(rules)s”.")
+        raise Refused(None, said % {"rules": other})
+    charter.state, charter.in_force_on = CharterState.PROPOSED, None
+    charter.save()
+    record(events.CharterSuspended(**_cite_charter(charter)), actor=actor, at=at)
+
+
 def _lock_charter(charter: Charter) -> Charter:
     """Lock the body, since one version is judged against the others, and read the version again."""
     lock_row(Body.objects, charter.body_id)

@@ -97,6 +97,14 @@ def charters_waiting(body: Body) -> CharterQuerySet:
     return charters().filter(~Exists(approved), body=body, state=CharterState.PROPOSED)
 
 
+def find_signed(instrument: Instrument) -> Charter | None:
+    """Return the latest rules of a body, if nothing but the signatures of an instrument put them in force."""
+    if not instrument.about.startswith(record.urn("charter", "")):
+        return None
+    later = Charter.objects.enacted().filter(body=OuterRef("body"), number__gt=OuterRef("number"))
+    return charters().enacted().filter(~Exists(later), instrument=instrument, agreement=None, basis="").first()
+
+
 def keeps_sheet(actor: Actor, instrument: Instrument) -> bool:
     """Tell whether an actor keeps the body whose rules an instrument is."""
     if not instrument.about.startswith(record.urn("charter", "")):

@@ -1,4 +1,4 @@
-"""After a session's slips were put right, the monitor…"""
+"""After a roll call or a signature sheet was put right, the monitor…"""
 
 from __future__ import annotations
 
@@ -10,12 +10,20 @@ from typing import Any
 import pytest
 from django.core.cache import cache
 
+from tequio.agreements.pacts import actions as pacts
+from tequio.agreements.tests import worlds_pacts
 from tequio.config.api import root
+from tequio.formalities.signing import actions as signing
+from tequio.formalities.signing.models import Instrument
+from tequio.formalities.tests.worlds_signing import scan
+from tequio.forum.charter import actions as charters
 from tequio.forum.floor import actions
 from tequio.forum.floor.models import Vote
 from tequio.forum.tests import worlds
 from tequio.forum.tests.worlds_floor import agreed, noting, opened
+from tequio.forum.tests.worlds_governance import propose_rules
 from tequio.kit import clock
+from tequio.kit.actor import SYSTEM
 from tequio.record import keeper
 from tequio.replay.monitor import Asked, watch
 
@@ -54,3 +62,19 @@ def test_accepts_a_recount_and_not_the_figures_that_it_replaced(look: Callable[[
 
     Vote.objects.filter(pk=stands.vote_id).update(yes=6)
     assert stands.vote.urn in look()
+
+
+def test_accepts_a_corrected_sheet_and_what_followed_and_not_one_that_hides_it(look: Any, at: datetime) -> None:
+    world = worlds.nuevo_leon(at)
+    board, by = worlds.secretariat(world, at), {"actor": world.coordination, "at": at}
+    rules = charters.ask_signatures(charter=propose_rules(board, at), **by)
+    sheet = scan(rules.instrument, world.coordination, at)
+    charters.enact_charter(charter=rules, in_force_on=at.date(), **by)
+    worlds_pacts.approve(world, at)
+    pact = worlds_pacts.enact(world, at)
+    signing.correct_sheet(instrument=sheet, scans=[sheet.signatories.first().scan], reason="Era otra hoja.", **by)
+    pacts.suspend_pact(instrument=pact.instrument, actor=SYSTEM, at=at)
+    assert look() == ""
+
+    Instrument.objects.filter(pk=sheet.pk).update(corrections=[])
+    assert sheet.public_id in look()

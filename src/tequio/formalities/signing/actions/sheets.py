@@ -1,4 +1,4 @@
-"""Every change of what is signed. Each locks the instrument first, so that those who sign at once take turns."""
+"""A sheet, from its freezing to its last line. Each action locks the instrument first, so that signers take turns."""
 
 from __future__ import annotations
 
@@ -13,7 +13,7 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
-from tequio.files.models import Blob
+from tequio.files.models import Blob, File
 from tequio.files.queries import examine_first, open_incoming
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Licence
 from tequio.formalities.signing import events, policies, queries, signer
@@ -28,6 +28,7 @@ from tequio.formalities.signing.vocab import (
     LineState,
 )
 from tequio.kit.actor import Actor
+from tequio.kit.event import Fact
 from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
@@ -168,30 +169,13 @@ def add_scan(
     """
     instrument = _lock_instrument(instrument.pk)
     require(policies.can_keep_sheet(actor, instrument))
-    place, lines = instrument.jurisdiction, list(instrument.signatories.filter(order__in=numbers))
-    if not lines or len(lines) != len(set(numbers)) or any(one.is_signed for one in lines):
-        raise Refused("numbers", _("Choose the lines that this scan bears, among those that are not signed yet."))
-    signed_on = signed_on or place.day_of(at)
-    if not place.day_of(instrument.frozen_at) <= signed_on <= place.day_of(at):
-        raise Refused("signed_on", _("Choose a day between the day it was sent for signature and today."))
-    scan = files.keep_file(
-        upload=upload,
-        title=(_("Signatures on paper: %(title)s") % {"title": instrument.title})[:TITLE_LENGTH],
-        credit=place.name[:CREDIT_LENGTH],
-        licence=Licence.OFFICIAL_TEXT,
-        dated_on=signed_on,
-        is_scan=True,
-        tenant=place.urn,
-        actor=actor,
-        at=at,
-    )
-    if not scan.is_picture and scan.original.media_type != _PDF:
-        raise Refused("upload", _("A scan is a PDF or a picture."))
+    lines, day = _choose_lines(instrument, numbers), _check_day(instrument, signed_on, at)
+    scan = _keep_scan(instrument, upload, day, actor, at)
     for line in lines:
-        line.scan, line.signed_on = scan, signed_on
+        line.scan, line.signed_on = scan, day
     _settle_lines(instrument, lines, LineState.SCAN, actor, at)
     if shows_personal_data is not None:
-        files.review_scans(file=scan, shows_personal_data=shows_personal_data, tenant=place.urn, actor=actor, at=at)
+        _review_scan(instrument, scan, shows_personal_data, actor, at)
     return instrument
 
 
@@ -205,6 +189,44 @@ def note_unsigned(*, signatory: Signatory, reason: str, actor: Actor, at: dateti
     how = LineState.DECLINED if queries.holds_line(actor, line) else LineState.UNSIGNED
     _settle_lines(line.instrument, [line], how, actor, at, take_reason(reason))
     return line
+
+
+def _choose_lines(instrument: Instrument, numbers: Collection[int]) -> list[Signatory]:
+    lines = list(instrument.signatories.filter(order__in=numbers))
+    if not lines or len(lines) != len(set(numbers)) or any(one.is_signed for one in lines):
+        raise Refused("numbers", _("Choose the lines that this scan bears, among those that are not signed yet."))
+    return lines
+
+
+def _check_day(instrument: Instrument, signed_on: date | None, at: datetime) -> date:
+    place = instrument.jurisdiction
+    if signed_on and not place.day_of(instrument.frozen_at) <= signed_on <= place.day_of(at):
+        raise Refused("signed_on", _("Choose a day between the day it was sent for signature and today."))
+    return signed_on or place.day_of(at)
+
+
+def _keep_scan(
+    instrument: Instrument, upload: UploadedFile[bytes], day: date | None, actor: Actor, at: datetime
+) -> File:
+    scan = files.keep_file(
+        upload=upload,
+        title=(_("Signatures on paper: %(title)s") % {"title": instrument.title})[:TITLE_LENGTH],
+        credit=instrument.jurisdiction.name[:CREDIT_LENGTH],
+        licence=Licence.OFFICIAL_TEXT,
+        dated_on=day,
+        is_scan=True,
+        tenant=instrument.jurisdiction.urn,
+        actor=actor,
+        at=at,
+    )
+    if not scan.is_picture and scan.original.media_type != _PDF:
+        raise Refused("upload", _("A scan is a PDF or a picture."))
+    return scan
+
+
+def _review_scan(instrument: Instrument, scan: File, is_personal: bool, actor: Actor, at: datetime) -> None:
+    tenant = instrument.jurisdiction.urn
+    files.review_scans(file=scan, shows_personal_data=is_personal, tenant=tenant, actor=actor, at=at)
 
 
 def _office_of(actor: Actor) -> Office | None:
@@ -252,15 +274,7 @@ def _settle_lines(
     instrument: Instrument, lines: Sequence[Signatory], how: str, actor: Actor, at: datetime, reason: str = ""
 ) -> None:
     """Write what became of some lines, end the signing with the last one, and state it."""
-    for line in lines:
-        line.state, line.settled_at, line.reason = how, at.astimezone(UTC), reason
-        line.noted_by = None if how != LineState.SCAN and queries.holds_line(actor, line) else _office_of(actor)
-        line.save()
-    sheet = list(instrument.signatories.all())
-    is_complete = all(one.state != LineState.WAITING for one in sheet) and any(one.is_signed for one in sheet)
-    if is_complete:
-        instrument.state, instrument.completed_at = InstrumentState.COMPLETE, at
-    instrument.save()
+    is_complete = _write_lines(instrument, lines, how, actor, at, reason)
     numbers = tuple(one.order for one in lines)
     fact = events.LinesSettled(**_cite_sheet(instrument), lines=numbers, how=how, is_complete=is_complete)
     # Whoever signs with an account does not do it for an office that they may also hold.
@@ -268,14 +282,28 @@ def _settle_lines(
     _state_change(instrument, fact, Visitor() if is_personal else actor, at)
 
 
+def _write_lines(
+    instrument: Instrument, lines: Sequence[Signatory], how: str, actor: Actor, at: datetime, reason: str = ""
+) -> bool:
+    """Write what became of some lines, and tell whether the signing has ended."""
+    for line in lines:
+        line.state, line.settled_at, line.reason = how, at.astimezone(UTC), reason
+        line.noted_by = None if how != LineState.SCAN and queries.holds_line(actor, line) else _office_of(actor)
+        line.save()
+    sheet = list(instrument.signatories.all())
+    is_complete = all(one.state != LineState.WAITING for one in sheet) and any(one.is_signed for one in sheet)
+    instrument.state = InstrumentState.COMPLETE if is_complete else InstrumentState.OPEN
+    instrument.completed_at = (instrument.completed_at or at) if is_complete else None
+    instrument.save()
+    return is_complete
+
+
 def _cite_sheet(instrument: Instrument) -> dict[str, Any]:
     named = {"tenant": instrument.jurisdiction.urn, "subject": instrument.urn}
     return named | {"sha256": instrument.sha256, "text": queries.write_text(instrument)[1]}
 
 
-def _state_change(
-    instrument: Instrument, fact: events.LinesSettled | events.InstrumentVoided, actor: Actor, at: datetime
-) -> None:
+def _state_change(instrument: Instrument, fact: Fact, actor: Actor, at: datetime) -> None:
     if instrument.is_public:
         record(fact, actor=actor, at=at)
     else:
