@@ -21,6 +21,7 @@ from tequio.practices.models import Call
 from tequio.practices.vocab import LIMITED, LONGEST_LINE, Component, Maturity
 from tequio.web.forms import RefusableForm
 
+ANOTHER = "otra"
 _NONE = ("", _("Choose one…"))
 _HEADINGS = {
     "applicant": _("Who applies"),
@@ -79,7 +80,9 @@ class ApplicationForm(RefusableForm):
         label=_("I accept the rules, and that a recognised practice is published with its organisation")
     )
 
-    def __init__(self, data: Any, *, call: Call, application: Application | None = None) -> None:
+    def __init__(
+        self, data: Any, *, call: Call, application: Application | None = None, earlier: Application | None = None
+    ) -> None:
         super().__init__(data, initial={name: getattr(application, name) for name in WRITTEN} if application else None)
         self.call = call
         fields: dict[str, Any] = self.fields
@@ -94,6 +97,21 @@ class ApplicationForm(RefusableForm):
             field.help_text = asked.get(name, field.help_text)
         if application:
             fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=application.revision)
+        if earlier:
+            self._ask_if_same(earlier)
+
+    def _ask_if_same(self, earlier: Application) -> None:
+        asked = _("Is this your draft “%(title)s”, or another practice?") % {"title": earlier.title}
+        self.fields["continues"] = forms.ChoiceField(
+            label=asked,
+            choices=[
+                (earlier.public_id, _("The same one: save what I wrote here in that draft")),
+                (ANOTHER, _("Another one: begin a new application")),
+            ],
+            widget=forms.RadioSelect,
+            error_messages={"required": _("Nothing is saved yet. Choose one, and save again.")},
+        )
+        self.order_fields(["continues"])
 
     def lay_fields(self) -> Iterator[tuple[Any, forms.BoundField, dict[str, Any] | None]]:
         """Yield each field with the heading above it and the counter below it, where it has them."""

@@ -16,12 +16,14 @@ from django.views.decorators.http import require_POST, require_safe
 
 from tequio.files import queries as files
 from tequio.kit.clock import now
-from tequio.kit.policy import require
+from tequio.kit.policy import Refused, require
+from tequio.kit.text import fold, tidy
 from tequio.people.queries import Request
 from tequio.practices.applications import actions, forms, policies, queries
 from tequio.practices.applications.lists import RECEIVED
 from tequio.practices.applications.models import Application
 from tequio.practices.applications.vocab import SENT
+from tequio.practices.models import Call
 from tequio.practices.policies import can_run_call
 from tequio.practices.queries import find_call, find_signed_call, hold_to_record
 from tequio.record import queries as record
@@ -33,18 +35,48 @@ from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
 _WRITE = "practices/applications/write.html"
+_BEGUN = "application_begun"  # in the session: the draft that the form of a new one saved last, and its revision
 
 
 @login_required
 def begin_application(request: Request, public_id: str) -> HttpResponse:
-    """Begin an application to a call."""
+    """Begin an application to a call. Back and save again goes on with the first; where in doubt, she is asked."""
     call = find_signed_call(request, public_id)
     require(policies.can_apply(request.actor, call, now()))
-    form = forms.ApplicationForm(posted(request), call=call)
+    earlier, is_sure = _find_earlier(request, call) if request.method == "POST" else (None, False)
+    form = forms.ApplicationForm(posted(request), call=call, earlier=None if is_sure else earlier)
     if form.is_valid():
         with form.showing_refusals():
-            return redirect(actions.draft_application(call=call, **form.arguments, actor=request.actor, at=now()))
+            is_another = form.cleaned_data.get("continues") == forms.ANOTHER
+            saved = _save_begun(request, call, None if is_another else earlier, form.cleaned_data)
+            request.session[_BEGUN] = [saved.public_id, saved.revision]
+            return redirect(saved)
     return page(request, _WRITE, form=form, call=call, back=call.edit_link)
+
+
+def _find_earlier(request: Request, call: Call) -> tuple[Application | None, bool]:
+    """Return the application that a new form may repeat, and whether that needs no question.
+
+    It has the same name, or was the last that this form saved and is untouched since. Both together leave no doubt.
+    """
+    own = list(call.applications.filter(account=request.user.pk, erased_at=None).order_by("-pk"))
+    named = next((one for one in own if fold(one.title) == fold(tidy(request.POST.get("title", "")))), None)
+    begun = next((one for one in own if [one.public_id, one.revision] == request.session.get(_BEGUN)), None)
+    if named and (named.state in SENT or named == begun):
+        return named, request.POST.get("continues") != forms.ANOTHER
+    return named or (begun if begun and begun.state not in SENT else None), False
+
+
+def _save_begun(request: Request, call: Call, earlier: Application | None, values: dict[str, Any]) -> Application:
+    if earlier is None:
+        return actions.draft_application(call=call, values=values, actor=request.actor, at=now())
+    if earlier.state in SENT:
+        said = _("You sent this practice already, with folio %(folio)s. If this is another, give it another name.")
+        raise Refused("title", said % {"folio": earlier.folio})
+    written = {name: value for name, value in values.items() if value or value is False}
+    saved = actions.change_application(application=earlier, values=written, actor=request.actor, at=now())
+    messages.info(request, _("It was saved in the draft that you had begun. What you left empty stays as it was."))
+    return saved
 
 
 @login_required
