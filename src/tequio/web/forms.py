@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import date
-from typing import Any
+from typing import Any, TypeVar
 
 from django import forms
 from django.contrib import messages
@@ -19,6 +19,8 @@ from tequio.kit.days import write_day
 from tequio.kit.policy import Held, Refused
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.ways import Link
+
+F = TypeVar("F", bound=forms.Form)
 
 # The name of a field whose file may lie nowhere unsealed: where its form has to wait, the file is chosen again.
 UNKEPT = "unkept_file"
@@ -165,6 +167,20 @@ def reason_field() -> forms.CharField:
         widget=forms.Textarea(attrs={"rows": 3}),
         max_length=2000,
     )
+
+
+def notice_edited_words(form: F, edit: object) -> F:
+    """Stop once an answer to words that their author edited while it was written; `edit` names their last edit."""
+    now, key = str(edit), form.add_prefix("words_read")
+    if form.is_bound:
+        if form.data.get(key, now) != now:
+            form.add_error(None, _("Its author edited the text while you wrote. Read it again; then send your answer."))
+        form.is_valid()  # before it has the field, which its action is not given
+        data: Any = form.data
+        form.data = data = data.copy()
+        data[key] = now
+    form.fields["words_read"] = forms.CharField(widget=forms.HiddenInput, required=False, initial=now)
+    return form
 
 
 def question_long_period(

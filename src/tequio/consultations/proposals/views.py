@@ -30,7 +30,7 @@ from tequio.kit.text import tidy
 from tequio.people.queries import Officer, Request, account_of
 from tequio.record import queries as record
 from tequio.web import rate
-from tequio.web.forms import posted
+from tequio.web.forms import notice_edited_words, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, keep_for_later
 from tequio.web.views.lists import download_list, show_list
@@ -163,7 +163,7 @@ def answer_proposal(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_answer_proposal(request.actor, proposal))
     return answer_form(
         request,
-        forms.ProposalAnswerForm(posted(request), proposal=proposal),
+        notice_edited_words(forms.ProposalAnswerForm(posted(request), proposal=proposal), proposal.words.edit),
         partial(actions.answer_proposal, proposal=proposal),
         title=_("Answer the proposal"),
         lede=proposal,

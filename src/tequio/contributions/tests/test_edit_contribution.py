@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -105,3 +106,24 @@ def test_erasing_any_wording_erases_all(world, at, asked) -> None:
     one.refresh_from_db()
     assert (one.state, one.text) == ("withdrawn", "")
     assert set(Withheld.objects.values_list("value", flat=True)) == {"", "Otra.", "Otra más."}
+
+
+@pytest.mark.parametrize("purpose", ["talk", "review"])
+def test_whoever_answers_words_that_changed_meanwhile_reads_them_first(world, client_of, at, purpose) -> None:
+    about = {"thing": world.lab.urn, "subject": world.lab.urn, "jurisdiction": world.jurisdiction}
+    thread = actions.open_thread(**about, deadline=None, actor=world.coordination, at=at)
+    (one, token), desk = worlds.ask(world, world.lab, at, purpose=purpose), client_of(world.coordination)
+    page = url = f"{thread.matrix_url}puntos/{one.public_id}-1/"
+    if purpose == "talk":
+        page, url = one.get_absolute_url(), f"{one.get_absolute_url()}puntos/1/"
+
+    def answer(shown: str):
+        prefix, read = re.findall(r'name="([\w-]*)words_read" value="([^"]+)"', shown)[0]
+        return desk.post(url, {f"{prefix}ruling": "answered", f"{prefix}text": "Que sí.", f"{prefix}words_read": read})
+
+    before = desk.get(page).text
+    edit(one, token, at)
+    stopped = answer(before)
+
+    assert (stopped.status_code, MENDED in stopped.text, "Que sí." in stopped.text) == (422, True, True)
+    assert answer(stopped.text).status_code == 302

@@ -24,7 +24,7 @@ from tequio.kit.policy import require
 from tequio.people.queries import Officer, Request
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
-from tequio.web.forms import showing_refusals
+from tequio.web.forms import notice_edited_words, showing_refusals
 from tequio.web.page import page
 
 PER_PAGE = 25
@@ -70,7 +70,7 @@ def answer(request: Request, public_id: str, number: str) -> HttpResponse:
         raise Http404
     require(policies.can_answer(request.actor, found, point))
     form = AnswerForm(request.POST, kind=found.kind, is_review=_is_reviewed(found), prefix=f"p{point.number}")
-    if form.is_valid():
+    if notice_edited_words(form, found.edit).is_valid():
         with form.showing_refusals():
             actions.answer_point(point=point, **form.cleaned_data, actor=request.actor, at=clock.now())
             messages.success(request, _("Your answer is published, with your role and the date."))
@@ -155,7 +155,11 @@ def _answer_forms(
     why = policies.can_turn_down(request.actor, found).reason if found.kind == Kind.DISPUTE else ""
     offer: dict[str, Any] = {"kind": found.kind, "no_verdict": why, "is_review": _is_reviewed(found)}
     return [
-        (point, answered.get(point.number) or AnswerForm(**offer, prefix=f"p{point.number}"))
+        (
+            point,
+            answered.get(point.number)
+            or notice_edited_words(AnswerForm(**offer, prefix=f"p{point.number}"), found.edit),
+        )
         for point in policies.keep_answerable(request.actor, found)
     ]
 

@@ -23,7 +23,7 @@ from tequio.contributions.vocab import Kind, Passage
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.people.queries import Officer, Request
-from tequio.web.forms import posted, showing_refusals
+from tequio.web.forms import notice_edited_words, posted, showing_refusals
 from tequio.web.page import page
 
 
@@ -118,7 +118,7 @@ def _list_outcomes(opened: Opened, point: Point) -> list[Passage]:
 def _make_form(opened: Opened, point: Point, outcomes: list[Passage], companions: int) -> PointForm:
     said, last = point.contribution, next(iter(point.answers.all()), None)
     initial = {"seen": f"{point.pk}.{last.pk if last else 0}", "outcome": point.outcome}
-    return PointForm(
+    form = PointForm(
         posted(opened.request),
         initial=initial | ({"ruling": last.ruling, "text": last.text} if last else {}),
         kind=said.kind,
@@ -126,6 +126,7 @@ def _make_form(opened: Opened, point: Point, outcomes: list[Passage], companions
         outcomes=outcomes,
         companions=companions,
     )
+    return notice_edited_words(form, said.edit)
 
 
 def _is_for_group(form: PointForm) -> bool:
