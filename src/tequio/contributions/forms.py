@@ -62,6 +62,7 @@ class ContributionForm(SpeakForm):
         widget=SeveralFiles(attrs={"accept": ACCEPT}),
     )
     consent = forms.ChoiceField(**CONSENT_FIELD)
+    consent.is_needed = True  # type: ignore[attr-defined]  # of a picture
 
     kind = forms.ChoiceField(
         label=_("Kind of contribution"),

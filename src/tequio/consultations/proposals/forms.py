@@ -63,6 +63,7 @@ class ProposalForm(SupportForm):
         widget=SeveralFiles(attrs={"accept": ACCEPT}),
     )
     consent = forms.ChoiceField(**CONSENT_FIELD)
+    consent.is_needed = True  # type: ignore[attr-defined]  # of a picture
     name = forms.CharField(
         label=_("Your name or a pseudonym"),
         required=False,

@@ -178,3 +178,18 @@ def test_a_wrong_final_version_is_withdrawn_by_the_coordination_and_issued_again
     assert (document.phase, queries.lines_of(queries.working_copy(document))) == ("closed", queries.lines_of(final))
     again = actions.issue_final(document=worlds.rewrite(world, document, at), changes="La aprobada.", **by)
     assert (again.number, again.document.phase) == (3, "final")
+
+
+@pytest.mark.parametrize("address", ["close", "issue_final", "open_focus"])
+def test_what_would_be_refused_is_not_offered_and_its_page_says_why(world, at, address) -> None:
+    document = worlds.in_review(world, at)
+    url, keeper = document.address(address), client_of(world.coordination)
+
+    assert url not in keeper.get(document.address("workbench")).text
+    barred = keeper.get(url, headers=SPANISH).text.partition("<main")[2].partition("</main")[0]
+    assert ("Recibe comentarios hasta" in barred, "<button" in barred) == (True, False)
+
+    with clock.frozen(worlds.after_review(document)):
+        keeper = client_of(world.coordination)
+        assert url in keeper.get(document.address("workbench")).text
+        assert "<button" in keeper.get(url).text.partition("<main")[2].partition("</main")[0]

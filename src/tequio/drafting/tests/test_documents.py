@@ -198,7 +198,7 @@ def test_the_workbench_leads_to_the_next_step(reviews, at):
         found = Standing(guide, reviews.coordination)
         assert (found.step, getattr(found.advice.button, "url", None)) == (step, way and guide.address(way))
         assert (guide.address("close") in [one.url for one in found.phases], len(found.listening) == 5) == (
-            closes,
+            closes and not found.has_time,
             closes,
         )
     author, asked = Standing(guide, reviews.liaison), Standing(reviews.other, reviews.coordination)

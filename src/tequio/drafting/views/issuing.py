@@ -98,7 +98,7 @@ def issue_final(request: Request, public_id: str) -> HttpResponse:
         request,
         title=_("Issue the final version"),
         lede=_("After this its text never changes, and it takes no more comments."),
-        warnings=_list_obstacles(standing),
+        **_tell_obstacles(standing.obstacles),
         button=_("Issue it"),
         done=_("The final version is public now."),
         **_offer_issuing(request, standing, forms.FinalForm, actions.issue_final),
@@ -169,6 +169,7 @@ def open_phase(request: Request, public_id: str, phase: str) -> HttpResponse:
     document = queries.find_document(request, public_id)
     require(policies.can_change_phase(request.actor, document))
     is_review = phase == Phase.REVIEW
+    has_time = policies.can_end_phase(document, on=request.jurisdiction.day_of(now())).reason
     to_all = _(
         "Anybody comments on the newest draft, without an account. What comes after the last day is marked late."
     )
@@ -181,6 +182,7 @@ def open_phase(request: Request, public_id: str, phase: str) -> HttpResponse:
         lede=to_all if is_review else to_some,
         back=link_workbench(document),
         done=_("The document takes comments now."),
+        **_tell_obstacles([Link(has_time, "")] if has_time and phase == Phase.FOCUS != document.phase else []),
     )
 
 
@@ -237,18 +239,13 @@ def close_comments(request: Request, public_id: str) -> HttpResponse:
         partial(actions.change_phase, document=document, phase=Phase.CLOSED),
         title=title,
         lede=_("What was said and its answers stay public. It can be opened again for another draft."),
-        warnings=_list_obstacles(Standing(document, request.actor)),
+        **_tell_obstacles(Standing(document, request.actor).obstacles),
         button=title,
         back=link_workbench(document),
         done=_("The document takes no more comments."),
     )
 
 
-def _list_obstacles(standing: Standing) -> list[Link]:
-    """Say what keeps a document open; the points that wait lead to its matrix."""
-    document, matrix = standing.document, standing.matrix
-    found = [
-        Link(policies.can_end_phase(document, on=standing.today).reason, ""),
-        Link(policies.can_end_answering(document).reason, matrix.url if matrix else ""),
-    ]
-    return [one for one in found if one.text]
+def _tell_obstacles(obstacles: list[Link]) -> dict[str, Any]:
+    """Let a page say what stands in its way, and ask for nothing meanwhile."""
+    return {"warnings": obstacles, "is_barred": bool(obstacles)}

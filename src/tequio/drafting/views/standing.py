@@ -74,6 +74,15 @@ class Standing:
         return not policies.can_end_phase(self.document, on=self.today)
 
     @property
+    def obstacles(self) -> list[Link]:
+        """What keeps it from being closed or final; the points that wait lead to its matrix."""
+        found = [
+            Link(policies.can_end_phase(self.document, on=self.today).reason, ""),
+            Link(policies.can_end_answering(self.document).reason, self.matrix.url if self.matrix else ""),
+        ]
+        return [one for one in found if one.text]
+
+    @property
     def steps(self) -> list[str]:
         """The way of every document."""
         return [_("Write"), _("Listen"), _("Answer every point"), str(Phase.FINAL.label)]
@@ -167,18 +176,20 @@ class Standing:
 
     @property
     def phases(self) -> list[Link]:
-        """The phases that this reader may set. One that has to wait says why on its page."""
+        """The phases that this reader may set today; the advice says what the others wait for."""
         phase = self.document.phase
         if not self.is_keeper or self.copy is None:
             return []
         more, is_public = _("Give more time"), self.newest is not None
         is_long = self.has_time and policies.can_shorten_phase(self.actor, self.document, on=self.today)
+        may_end, is_focus = not (self.has_time or self.waiting), phase == Phase.FOCUS
         ways = [
             (more if phase == Phase.REVIEW else _("Open the public review"), "open_review", is_public),
             (_("Shorten the time to comment"), "shorten", is_long),
-            (_("Set its last day") if phase == Phase.FOCUS else _("Open it to focus groups"), "open_focus", is_public),
-            (_("Close it to comments"), "close", self.is_listening),
-            (_("Issue the final version"), "issue_final", self.lines),
+            (_("Set its last day"), "open_focus", is_public and is_focus),
+            (_("Open it to focus groups"), "open_focus", is_public and not (is_focus or self.has_time)),
+            (_("Close it to comments"), "close", self.is_listening and may_end),
+            (_("Issue the final version"), "issue_final", self.lines and may_end),
         ]
         return [self._link(text, name) for text, name, is_offered in ways if is_offered]
 

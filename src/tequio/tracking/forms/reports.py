@@ -47,6 +47,7 @@ class QuickReportForm(RefusableForm):
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
     )
+    note.is_needed = True  # type: ignore[attr-defined]  # if it is stuck, or was verified
 
     def __init__(self, *args: Any, milestone: Milestone, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
@@ -82,6 +83,7 @@ class PieceForm(RefusableForm):
         ),
     )
     url = forms.URLField(label=_("Or a link to it"), required=False, assume_scheme="https", max_length=500)
+    upload.is_needed = url.is_needed = True  # type: ignore[attr-defined]  # one of the two
     title = forms.CharField(
         label=_("What it shows"),
         help_text=_("For somebody who cannot see it: this is also the text that a screen reader says."),
@@ -120,6 +122,7 @@ class EvidenceForm(PieceForm):
             )
             self.order_fields(["kind", "upload", "url", "version"])
             self.fields["title"].required = False
+            self.fields["title"].is_needed = self.fields["version"].is_needed = True  # type: ignore[attr-defined]
             self.fields["title"].help_text = _("Needed for a file or a link. A dataset already has its title.")
 
     def clean_title(self) -> str:
@@ -158,6 +161,7 @@ class ReviewForm(RefusableForm):
         required=False,
         widget=forms.Textarea(attrs={"rows": 3}),
     )
+    reason.is_needed = True  # type: ignore[attr-defined]  # to return it
 
     def __init__(self, *args: Any, file: File | None = None, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
