@@ -1,4 +1,4 @@
-"""After a roll call or a signature sheet was put right, the monitor…"""
+"""After a slip was put right, the monitor…"""
 
 from __future__ import annotations
 
@@ -13,6 +13,9 @@ from django.core.cache import cache
 from tequio.agreements.pacts import actions as pacts
 from tequio.agreements.tests import worlds_pacts
 from tequio.config.api import root
+from tequio.diagnostics import actions as diagnostics
+from tequio.diagnostics.models import Diagnosis
+from tequio.diagnostics.tests import worlds as diagnoses
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing.models import Instrument
 from tequio.formalities.tests.worlds_signing import scan
@@ -78,3 +81,22 @@ def test_accepts_a_corrected_sheet_and_what_followed_and_not_one_that_hides_it(l
 
     Instrument.objects.filter(pk=sheet.pk).update(corrections=[])
     assert sheet.public_id in look()
+
+
+def test_accepts_what_left_and_came_back_and_not_without_a_fact(look: Callable[[], str], at: datetime) -> None:
+    world = worlds.nuevo_leon(at)
+    by, area = {"actor": world.coordination, "at": at}, diagnoses.asking(world, at)
+    diagnoses.answer(area.recipients.all()[0], at)
+    study = diagnoses.publish(world, area.diagnosis, at)
+    things = [(diagnostics.WORKFLOW, study), (diagnostics.WORKFLOW, diagnoses.asking(world, at).diagnosis)]
+    assert look() == ""
+
+    for flow, item in things:
+        flow.withdraw(item=item, reason="Sobra.", **by)
+    assert look() == ""
+    for flow, item in things:
+        flow.restore(item=item, reason="No sobraba.", **by)
+    assert look() == ""
+
+    Diagnosis.objects.filter(pk=study.pk).update(state="withdrawn")
+    assert study.urn in look()

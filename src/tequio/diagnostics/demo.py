@@ -34,7 +34,7 @@ def tell_diagnosis(plan: ActionPlan, told: _Told, who: _Told) -> None:
         area = actions.save_area(diagnosis=diagnosis, values=values, **who)
         names = (one["sample"].format(number) for number in range(1, one["asked"] + 1))
         actions.add_recipients(area=area, pasted="\n".join(names), **who)
-    actions.open_diagnosis(diagnosis=diagnosis, **who)
+    actions.WORKFLOW.publish(item=diagnosis, **who)
 
 
 def tell_activation(plan: ActionPlan, told: _Told, who: _Told) -> None:

@@ -109,6 +109,17 @@ class DiagnosisCorrected(Fact):
     why: str
 
 
+class DiagnosisWithdrawn(Fact):
+    """A diagnosis left the lists, with its recommendations; its page stays, with the reason that `why` is a hash of."""
+
+    name = "diagnostics.diagnosis-withdrawn"
+    topic = Topic.ASSESSMENTS
+    sentence = _("%(actor)s withdrew a diagnosis.")
+    shown = (Shown("diagnoses", is_listed=False),)
+
+    why: str
+
+
 _NAMES = {"index": _("an index"), "panorama": _("a panorama of the country"), "candidate": _("a candidate practice")}
 
 

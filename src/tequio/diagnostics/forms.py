@@ -103,6 +103,7 @@ class DiagnosisForm(PartForm):
         if diagnosis.is_public:
             self.fields["reason"] = reason_field()
             self.fields["reason"].required = diagnosis.is_published
+            self.fields["reason"].is_needed = True  # type: ignore[attr-defined]
 
 
 _COUNTED = (

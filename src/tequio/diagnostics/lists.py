@@ -78,7 +78,11 @@ DIAGNOSES = PublicList(
     url=lambda one: one.get_absolute_url(),
     searched=("title", "scope"),
     filters=(
-        Filter("state", _("How it stands"), [one for one in DiagnosisState.choices if one[0] != DiagnosisState.DRAFT]),
+        Filter(
+            "state",
+            _("How it stands"),
+            [(one.value, one.label) for one in (DiagnosisState.ASKING, DiagnosisState.PUBLISHED)],
+        ),
     ),
     orders=(Order(_("The newest first"), ("-ends_on", "title")), Order(_("By title"), ("title",), "title")),
     beside=(

@@ -13,17 +13,21 @@ from tequio.diagnostics.events import DiagnosisPassedOn
 from tequio.diagnostics.vocab import BADGES, LONGEST_LINE, REMINDER_DAYS, DiagnosisState, NoteKind, Order, Uptake
 from tequio.kit import ids
 from tequio.kit.route import make_slug
-from tequio.people.models import Inheritable, Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable
 from tequio.questionnaires.models import Questionnaire, Response
 from tequio.questionnaires.vocab import Channel
-from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
-class Diagnosis(models.Model):
-    """A study of how things stand (R098), with a theoretical part and a form of its own."""
+class Diagnosis(Publishable):
+    """A study of how things stand (R098), with a theoretical part and a form of its own.
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    It is public from when it is opened; what it found, from when it is published.
+    """
+
+    PUBLISHED = DiagnosisState.ASKING
+    TOLD = ("title", "scope", "starts_on", "ends_on", "closes_on")  # its whole text: `queries.write_text`
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="diagnoses")
     title = models.CharField(max_length=LONGEST_LINE)
     scope = models.TextField()
@@ -44,16 +48,9 @@ class Diagnosis(models.Model):
     # Its tables as they stood when it was published: they outlive the answers.
     figures = models.JSONField(default=list, blank=True)
     state = models.CharField(max_length=10, choices=DiagnosisState.choices, default=DiagnosisState.DRAFT)
-    # Why it was last corrected: public.
-    reason = models.TextField(blank=True)
-    # Counts the changes of its own words, so that nobody undoes one without seeing it.
-    revision = models.PositiveIntegerField(default=0)
 
     class Meta:
         ordering = ["-ends_on", "-pk"]
-
-    def __str__(self) -> str:
-        return self.title
 
     def get_absolute_url(self) -> str:
         return reverse("diagnostics:diagnosis", args=[self.jurisdiction.slug, self.public_id, self.slug])
@@ -67,16 +64,29 @@ class Diagnosis(models.Model):
         return make_slug(self.title) or "diagnostico"
 
     @property
-    def urn(self) -> str:
-        return record.urn("diagnosis", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != DiagnosisState.DRAFT
+    def stands(self) -> bool:
+        return self.is_public and not self.is_withdrawn
 
     @property
     def is_published(self) -> bool:
         return self.state == DiagnosisState.PUBLISHED
+
+    @property
+    def last_state(self) -> str:
+        """How far it got, also if it was withdrawn since."""
+        if not self.is_withdrawn:
+            return self.state
+        return DiagnosisState.PUBLISHED if self.figures else DiagnosisState.ASKING
+
+    @property
+    def was_published(self) -> bool:
+        """Whether what it found is public: a withdrawal does not hide it."""
+        return self.last_state == DiagnosisState.PUBLISHED
+
+    def get_step_url(self, step: str) -> str:
+        """Return the address of a step; the one that makes it public is to open it."""
+        name = "open" if step == "publish" else step
+        return reverse(f"diagnostics:{name}", args=[self.jurisdiction.slug, self.public_id])
 
 
 class Area(Inheritable):

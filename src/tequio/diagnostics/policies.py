@@ -16,6 +16,7 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 
 _IS_OVER = _("The diagnosis is published: the institutions asked and their answers can no longer be changed.")
+_IS_GONE = _("The diagnosis was withdrawn. Its page says why.")
 
 
 def can_keep_diagnoses(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
@@ -25,16 +26,14 @@ def can_keep_diagnoses(actor: Actor, jurisdiction: Jurisdiction | int) -> Decisi
     return no(_("Only the coordination writes diagnoses."))
 
 
-def can_delete_diagnosis(actor: Actor, diagnosis: Diagnosis) -> Decision:
-    """Delete a draft that was never public."""
-    if diagnosis.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_keep_diagnoses(actor, diagnosis.jurisdiction_id)
+def can_change_diagnosis(actor: Actor, diagnosis: Diagnosis) -> Decision:
+    """Write and correct its parts, unless it was withdrawn."""
+    return no(_IS_GONE) if diagnosis.is_withdrawn else can_keep_diagnoses(actor, diagnosis.jurisdiction_id)
 
 
 def can_change_areas(actor: Actor, diagnosis: Diagnosis) -> Decision:
     """Say in which jurisdictions it asks: coordination, until it is published."""
-    return no(_IS_OVER) if diagnosis.is_published else can_keep_diagnoses(actor, diagnosis.jurisdiction_id)
+    return no(_IS_OVER) if diagnosis.is_published else can_change_diagnosis(actor, diagnosis)
 
 
 def is_comptroller(actor: Actor, area: Area) -> bool:
@@ -44,6 +43,8 @@ def is_comptroller(actor: Actor, area: Area) -> bool:
 
 def can_see_area(actor: Actor, area: Area) -> Decision:
     """See the addresses and private links of an area: its comptroller's office, and coordination."""
+    if area.diagnosis.is_withdrawn:
+        return no(_IS_GONE)
     if coordinates(actor, area.diagnosis.jurisdiction_id) or (area.diagnosis.is_public and is_comptroller(actor, area)):
         return YES
     return no(_("Only its comptroller's office and the coordination follow up on this jurisdiction."))
@@ -94,6 +95,8 @@ def takes_answers(diagnosis: Diagnosis, at: datetime) -> Decision:
         return no(_("The diagnosis has not been opened yet."))
     if diagnosis.is_published:
         return no(_IS_OVER)
+    if diagnosis.is_withdrawn:
+        return no(_IS_GONE)
     if diagnosis.jurisdiction.day_of(at) > diagnosis.closes_on:
         return no(_("The time to answer is over. The coordination can give more days."))
     return YES if diagnosis.questionnaire.is_open else no(_("This questionnaire takes no answers now."))

@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from tequio.diagnostics import actions
-from tequio.diagnostics.models import Area
+from tequio.diagnostics.models import Area, Diagnosis, Recipient
 from tequio.diagnostics.vocab import DiagnosisState
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
@@ -19,8 +19,14 @@ from tequio.kit.policy import Denied
 
 @job()
 def remind_institutions() -> None:
-    """Remind who has not answered a diagnosis, on the working days of its place."""
+    """Remind who has not answered a diagnosis, on the working days of its place.
+
+    Of one that was withdrawn while it asked, erase the addresses once nobody could answer it any more.
+    """
     at = now()
+    for gone in Diagnosis.objects.filter(state=DiagnosisState.WITHDRAWN).select_related("jurisdiction"):
+        if gone.closes_on < gone.jurisdiction.day_of(at):
+            Recipient.objects.filter(area__diagnosis=gone).exclude(email="").update(email="")
     areas = Area.objects.filter(diagnosis__state=DiagnosisState.ASKING, diagnosis__reminder_days__gt=0)
     for area in areas.exclude(activated_on=None).select_related("diagnosis__jurisdiction"):
         place = area.diagnosis.jurisdiction

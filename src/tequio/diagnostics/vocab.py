@@ -15,6 +15,7 @@ class DiagnosisState(models.TextChoices):
     DRAFT = "draft", _("Draft")
     ASKING = "asking", _("Receiving answers")
     PUBLISHED = "published", _("Published")
+    WITHDRAWN = "withdrawn", pgettext_lazy("diagnosis", "Withdrawn")
 
 
 class NoteKind(models.TextChoices):

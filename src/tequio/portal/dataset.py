@@ -30,7 +30,7 @@ from tequio.catalogue.inventory.events import LineWithdrawn
 from tequio.catalogue.planning.events import PublicationPlanWithdrawn
 from tequio.consultations.priorities.events import RankingWithdrawn
 from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden
-from tequio.diagnostics.events import BriefWithdrawn
+from tequio.diagnostics.events import BriefWithdrawn, DiagnosisWithdrawn
 from tequio.diagnostics.requests.events import RequestReportWithdrawn
 from tequio.drafting.events import DraftWithdrawn
 from tequio.formalities.correspondence.events import LetterWithdrawn
@@ -79,7 +79,7 @@ TAKEN_BACK = (
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
     ReportWithdrawn, RequestReportWithdrawn, ScanRemoved,
-    VersionErased, VersionWithdrawn, BriefWithdrawn,
+    VersionErased, VersionWithdrawn, BriefWithdrawn, DiagnosisWithdrawn,
 )  # fmt: skip
 _TAKING_BACK = (
     "eras", "withdr", "hidden", "removed", "deleted", "undone", "forgotten", "revoked", "taken-back", "copy-unlisted",

@@ -11,9 +11,8 @@ from tequio.diagnostics.actions.asking import (
 from tequio.diagnostics.actions.briefs import delete_brief, publish_brief, withdraw_brief
 from tequio.diagnostics.actions.contents import name_topics, remove_part, save_area, save_note, save_recommendation
 from tequio.diagnostics.actions.diagnoses import (
+    WORKFLOW,
     change_diagnosis,
-    delete_diagnosis,
     draft_diagnosis,
-    open_diagnosis,
     publish_diagnosis,
 )

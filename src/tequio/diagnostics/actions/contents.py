@@ -64,7 +64,7 @@ def save_note(
 ) -> Note:
     """Write or change a source, a finding or a good practice; once published, with a reason."""
     diagnosis = _lock_diagnosis(diagnosis.pk)
-    require(policies.can_keep_diagnoses(actor, diagnosis.jurisdiction))
+    require(policies.can_change_diagnosis(actor, diagnosis))
     before, note = queries.write_text(diagnosis)[1], note or Note(diagnosis=diagnosis)
     _take_words(note, values, needed=("kind", "title"), more=("text", "url"))
     if note.kind not in NoteKind.values:
@@ -87,7 +87,7 @@ def save_recommendation(
 ) -> Recommendation:
     """Write a recommendation, or change it or its state; once published, with a reason."""
     diagnosis = _lock_diagnosis(diagnosis.pk)
-    require(policies.can_keep_diagnoses(actor, diagnosis.jurisdiction))
+    require(policies.can_change_diagnosis(actor, diagnosis))
     before, made = queries.write_text(diagnosis)[1], recommendation or Recommendation(diagnosis=diagnosis)
     _take_words(made, values, needed=("topic", "text", "order", "state"), more=("institution",))
     for name, known in (("order", Order.values), ("state", Uptake.values)):
@@ -105,7 +105,7 @@ def save_recommendation(
 def remove_part(*, part: Area | Note | Recommendation, reason: str = "", actor: Actor, at: datetime) -> None:
     """Take a part out of a diagnosis; a public one, with a reason. Raises Refused for an area that was activated."""
     diagnosis = _lock_diagnosis(part.diagnosis_id)
-    require(policies.can_keep_diagnoses(actor, diagnosis.jurisdiction))
+    require(policies.can_change_diagnosis(actor, diagnosis))
     if isinstance(part, Area):
         require(policies.can_change_areas(actor, diagnosis))
         if _lock_area(part).activated_on:
@@ -127,7 +127,7 @@ def name_topics(
     reason, and every answer that was counted. Raises Refused for a name that could tell who asked.
     """
     diagnosis = _lock_diagnosis(diagnosis.pk)
-    require(policies.can_keep_diagnoses(actor, diagnosis.jurisdiction))
+    require(policies.can_change_diagnosis(actor, diagnosis))
     before, written = queries.write_text(diagnosis)[1], {one.key for one in queries.list_wordings(diagnosis)}
     for key in written & names.keys():
         name = " ".join(tidy(names[key]).split())

@@ -40,9 +40,9 @@ def judge_need(
     """
     need = _lock_brief(brief, revision)
     require(can_change_line(actor, need))
-    place, pledged = need.jurisdiction, need.pledged
+    place, pledged, study = need.jurisdiction, need.pledged, need.diagnosis_id
     _take_words(need, values, needed=(), more=Candidate.TYPED)
-    if need.diagnosis and need.diagnosis not in queries.published_diagnoses(place):
+    if need.diagnosis_id not in (None, study) and need.diagnosis not in queries.published_diagnoses(place):
         raise Refused("diagnosis", _("Choose one of this government's published diagnoses."))
     if need.pledged not in ("", pledged) and not queries.pledged_in(place).filter(key=need.pledged).exists():
         raise Refused("pledged", _("Choose a practice from one of this government's public pledges."))

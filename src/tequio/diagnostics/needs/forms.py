@@ -35,7 +35,8 @@ class CandidateForm(BriefForm):
             widget=forms.CheckboxSelectMultiple,
         )
         studies: Any = self.fields["diagnosis"]
-        studies.queryset, studies.empty_label = queries.published_diagnoses(place), "–"
+        own = place.diagnoses.filter(pk=brief.diagnosis_id or 0)  # also once it was withdrawn
+        studies.queryset, studies.empty_label = queries.published_diagnoses(place) | own, "–"
         studies.help_text = _("Once it is confirmed and published, it appears on that page.")
         self._offer_pledges(brief)
         if brief.pk:

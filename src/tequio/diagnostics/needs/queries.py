@@ -60,6 +60,13 @@ def published_diagnoses(place: Jurisdiction) -> QuerySet[Diagnosis]:
     return place.diagnoses.filter(state=DiagnosisState.PUBLISHED)
 
 
+def list_lost_diagnoses(need: Candidate) -> list[Diagnosis]:
+    """Return the withdrawn diagnoses that a need belongs to, or that gave it a topic."""
+    pages = " ".join(one.url for one in need.signals.values() if one.kind == SignalKind.DIAGNOSIS)
+    gone = need.jurisdiction.diagnoses.filter(state=DiagnosisState.WITHDRAWN) if pages or need.diagnosis_id else ()
+    return [one for one in gone if one.pk == need.diagnosis_id or f"/{one.public_id}-" in pages]
+
+
 def pledged_in(place: Jurisdiction) -> QuerySet[Any]:
     """Return the practices of a place's public pledges."""
     (found,) = pledged_practices.ask()

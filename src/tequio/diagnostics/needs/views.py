@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections import Counter
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -85,7 +86,11 @@ def show_candidate(request: Request, public_id: str) -> HttpResponse:
     """Show what was decided, on which figures, and where it goes on."""
     need = find_brief(request, Candidate, public_id)
     practice = queries.pledged_in(request.jurisdiction).filter(key=need.pledged).first() if need.pledged else None
-    told = {"practice": practice, "pledge": practice and Link(practice.title, practice.pledge.get_absolute_url())}
+    told: dict[str, Any] = {
+        "practice": practice,
+        "pledge": practice and Link(practice.title, practice.pledge.get_absolute_url()),
+    }
+    told["lost"] = queries.list_lost_diagnoses(need)
     return show_brief(request, need, "diagnostics/needs/_candidate.html", top=sum(need.weights.values()), **told)
 
 

@@ -21,6 +21,7 @@ from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.record.queries.names import resolves_only
 
+_STANDING = (DiagnosisState.ASKING, DiagnosisState.PUBLISHED)
 _ADDRESSEE = ("institution__jurisdiction", "institution__merged_into__jurisdiction")
 
 
@@ -40,12 +41,13 @@ def diagnoses() -> QuerySet[Diagnosis]:
 
 def public_diagnoses() -> QuerySet[Diagnosis]:
     """Return those that ask or were published."""
-    return diagnoses().exclude(state=DiagnosisState.DRAFT)
+    return diagnoses().filter(state__in=_STANDING)
 
 
 def diagnoses_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Diagnosis]:
     """Return the diagnoses of a place whose page an actor may see."""
-    return (diagnoses() if coordinates(actor, jurisdiction) else public_diagnoses()).filter(jurisdiction=jurisdiction)
+    found = diagnoses().filter(jurisdiction=jurisdiction)
+    return found if coordinates(actor, jurisdiction) else found.exclude(state=DiagnosisState.DRAFT)
 
 
 def published_recommendations() -> QuerySet[Recommendation]:
@@ -61,7 +63,8 @@ def describe_diagnosis(diagnosis: Diagnosis) -> dict[str, Any]:
         "id": diagnosis.urn,
         "jurisdiction": diagnosis.jurisdiction.urn,
         "questionnaire": diagnosis.questionnaire.urn,
-        **{name: str(getattr(diagnosis, name)) for name in ("title", "scope", "caveat", "state")},
+        **{name: str(getattr(diagnosis, name)) for name in ("title", "scope", "caveat")},
+        "state": str(diagnosis.last_state),  # so that the text stays the one that the record cites
         **{name: getattr(diagnosis, name).isoformat() for name in ("starts_on", "ends_on", "closes_on")},
         "areas": [
             {
@@ -73,7 +76,7 @@ def describe_diagnosis(diagnosis: Diagnosis) -> dict[str, Any]:
             for one in diagnosis.areas.all()
         ],
     }
-    if not diagnosis.is_published:
+    if not diagnosis.was_published:
         return told | {"theory": "", "notes": [], "recommendations": [], "figures": []}
     return told | {
         "theory": diagnosis.theory,
@@ -107,9 +110,7 @@ def findable_diagnoses() -> Source:
         kinds={"diagnosis": (_("Diagnoses"), 6)},
         read=_read_diagnoses,
         under=lambda subject: iter([subject] if parse(subject).kind == "diagnosis" else []),
-        every=lambda: (
-            one.urn for one in Diagnosis.objects.exclude(state=DiagnosisState.DRAFT).order_by("pk").iterator()
-        ),
+        every=lambda: (one.urn for one in Diagnosis.objects.filter(state__in=_STANDING).order_by("pk").iterator()),
     )
 
 
@@ -120,7 +121,7 @@ def _diagnoses_by_urn(urns: Iterable[str]) -> QuerySet[Diagnosis]:
 
 
 def _read_diagnoses(urns: Iterable[str]) -> Iterator[Document]:
-    for one in _diagnoses_by_urn(urns).prefetch_related("notes", "recommendations"):
+    for one in _diagnoses_by_urn(urns).filter(state__in=_STANDING).prefetch_related("notes", "recommendations"):
         said, place = [one.scope], one.jurisdiction
         if one.is_published:
             said += [one.theory, *(f"{note} {note.text}" for note in one.notes.all())]

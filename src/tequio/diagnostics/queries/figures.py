@@ -104,7 +104,7 @@ def rank_counts(counts: Iterable[tuple[str, int]], whole: int) -> list[Figure]:
 
 def count_figures(diagnosis: Diagnosis) -> list[Figure]:
     """Return every table of a diagnosis that `diagnoses()` read, in the site's language: frozen, or as it is now."""
-    if diagnosis.is_published:
+    if diagnosis.was_published:
         return list(diagnosis.figures)
     found = [tell_participation(diagnosis)]
     with translation.override(settings.LANGUAGE_CODE):

@@ -55,7 +55,7 @@ def test_a_list_pasted_twice_adds_nobody_twice_and_finds_the_directory(world: Si
 
 @pytest.mark.slow
 def test_nothing_leaves_until_the_comptroller_activates_and_only_its_own(world: SimpleNamespace, at: datetime) -> None:
-    diagnosis = actions.open_diagnosis(diagnosis=worlds.draft(world, at), **world.by)
+    diagnosis = actions.WORKFLOW.publish(item=worlds.draft(world, at), **world.by)
     area = diagnosis.areas.get()
     first = area.recipients.all()[0]
     assert new_mails() == {}
@@ -183,7 +183,7 @@ def test_its_form_follows_conditions_and_another_language_loses_and_sends_nothin
 ) -> None:
     made = worlds.draft(world, at)
     add_language(version=made.questionnaire.versions.get(), code="nah", name="Náhuatl", **world.by)
-    actions.open_diagnosis(diagnosis=made, **world.by)
+    actions.WORKFLOW.publish(item=made, **world.by)
     asked = actions.activate_area(area=made.areas.get(), actor=world.liaison, at=at).recipients.earliest("pk")
     client, link = Client(), link_of(asked)
 

@@ -34,16 +34,17 @@ def test_is_written_by_the_coordination_alone(world: SimpleNamespace, at: dateti
     for act in (
         *(partial(one, values={}) for one in writing),
         partial(actions.name_topics, names={}),
-        actions.open_diagnosis,
         actions.publish_diagnosis,
-        actions.delete_diagnosis,
     ):
         with denied("writes diagnoses"):
             act(diagnosis=world.draft, **by)
+    for act in (actions.WORKFLOW.publish, actions.WORKFLOW.delete):
+        with denied("writes diagnoses"):
+            act(item=world.draft, **by)
     with denied("writes diagnoses"):
         actions.remove_part(part=world.draft.notes.create(), **by)
     with denied("cannot be deleted: it has been public"):
-        actions.delete_diagnosis(diagnosis=world.study, **world.by)
+        actions.WORKFLOW.delete(item=world.study, **world.by)
 
 
 def test_is_found_once_it_is_public(world: SimpleNamespace, at: datetime) -> None:
@@ -63,7 +64,7 @@ def test_is_found_once_it_is_public(world: SimpleNamespace, at: datetime) -> Non
     ]
     type(world.draft.questionnaire).objects.update(is_public=True)
     for _twice in range(2):
-        actions.open_diagnosis(diagnosis=world.draft, **world.by)
+        actions.WORKFLOW.publish(item=world.draft, **world.by)
     assert (
         entries_of(world.draft.urn).get().stated.data["recipients"],
         read_fields(world.draft, "questionnaire.is_public"),

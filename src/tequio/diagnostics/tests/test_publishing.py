@@ -159,14 +159,14 @@ def test_a_draft_says_what_it_lacks_and_goes_with_its_form(world: SimpleNamespac
     values = {"title": "Vacío", "scope": "Nada.", **dict.fromkeys(("starts_on", "ends_on", "closes_on"), at.date())}
     blank = actions.draft_diagnosis(jurisdiction=world.jurisdiction, values=values, is_ready=False, **world.by)
     with pytest.raises(Refused, match="jurisdicción"):
-        actions.open_diagnosis(diagnosis=blank, **world.by)
+        actions.WORKFLOW.publish(item=blank, **world.by)
     actions.save_area(diagnosis=blank, values={"name": "Estado", "comptroller": world.institutions.culture}, **world.by)
     with pytest.raises(Refused, match="pregunta"):
-        actions.open_diagnosis(diagnosis=blank, **world.by)
+        actions.WORKFLOW.publish(item=blank, **world.by)
     actions.change_diagnosis(diagnosis=blank, values={"title": "Uno"}, revision=0, **world.by)
     with pytest.raises(Refused):
         actions.change_diagnosis(diagnosis=blank, values={"title": "Otro"}, revision=0, **world.by)
 
-    actions.delete_diagnosis(diagnosis=blank, **world.by)
+    actions.WORKFLOW.delete(item=blank, **world.by)
 
     assert (Diagnosis.objects.count(), Questionnaire.objects.count()) == (0, 0)

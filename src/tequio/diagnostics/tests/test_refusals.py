@@ -27,9 +27,9 @@ def test_a_diagnosis_opens_only_with_fit_dates_and_questions_and_is_published_on
         worlds.draft(world, at, ends_on=at.date() - timedelta(days=1))
     by = world.by | {"diagnosis": worlds.draft(world, at, closes_on=at.date(), topics_code="otra")}
     with refused("last day to answer has passed"):
-        actions.open_diagnosis(**by | {"at": at + timedelta(days=1)})
+        actions.WORKFLOW.publish(item=by["diagnosis"], actor=world.coordination, at=at + timedelta(days=1))
     with refused("is no longer in the form"):
-        actions.open_diagnosis(**by)
+        actions.WORKFLOW.publish(item=by["diagnosis"], **world.by)
     with refused("No institution has answered"):
         actions.publish_diagnosis(**by)
 
@@ -113,7 +113,7 @@ def test_not_even_the_coordination_has_a_form_to_answer_before_the_diagnosis_ope
     client.force_login(world.coordination.user)
     address = reverse("diagnostics:answer", args=["nl", area.recipients.get(institution=own).public_id])
     assert client.get(address).status_code == 404
-    actions.open_diagnosis(diagnosis=area.diagnosis, **world.by)
+    actions.WORKFLOW.publish(item=area.diagnosis, **world.by)
     assert client.get(address).status_code == 200
 
 

@@ -29,7 +29,7 @@ def draft(world: SimpleNamespace, at: datetime, pasted: str = LIST, **more: Any)
 
 def asking(world: SimpleNamespace, at: datetime, **more: Any) -> Area:
     """Open a diagnosis, and let its comptroller's office activate the form."""
-    made = actions.open_diagnosis(diagnosis=draft(world, at, **more), actor=world.coordination, at=at)
+    made = actions.WORKFLOW.publish(item=draft(world, at, **more), actor=world.coordination, at=at)
     return actions.activate_area(area=made.areas.get(), actor=world.liaison, at=at)
 
 

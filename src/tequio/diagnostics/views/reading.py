@@ -10,7 +10,8 @@ from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from tequio.diagnostics import exports, policies, queries
+from tequio.diagnostics import actions, exports, policies, queries
+from tequio.diagnostics.lists import DIAGNOSES
 from tequio.diagnostics.models import Diagnosis
 from tequio.diagnostics.queries import Figure
 from tequio.diagnostics.queries.briefs import candidate_lists
@@ -21,14 +22,15 @@ from tequio.record import queries as record
 from tequio.web.bars import make_bars
 from tequio.web.downloads import answer_file, hand_over
 from tequio.web.page import canonical, page
+from tequio.web.views.workflow import WorkflowPages
 
 
 @require_safe
 def show_diagnosis(request: Request, public_id: str, slug: str) -> HttpResponse:
     """Show who has answered; once it is published, and before that to coordination, all that it found."""
     diagnosis = find_diagnosis(request, public_id)
-    may_keep = policies.can_keep_diagnoses(request.actor, request.jurisdiction)
-    is_whole = bool(diagnosis.is_published or may_keep)
+    may_keep = policies.can_change_diagnosis(request.actor, diagnosis)
+    is_whole = bool(diagnosis.was_published or may_keep)
     return canonical(request, diagnosis, slug) or page(
         request,
         "diagnostics/diagnosis.html",
@@ -36,9 +38,10 @@ def show_diagnosis(request: Request, public_id: str, slug: str) -> HttpResponse:
         description=diagnosis.scope,
         may_keep=may_keep,
         is_whole=is_whole,
+        steps=PAGES.offer(request, diagnosis).urls if diagnosis.is_public else {},
         own=queries.find_own_recipient(diagnosis, request.actor),
         takes_answers=policies.takes_answers(diagnosis, now()),
-        silent=queries.list_silent(diagnosis),
+        silent=() if diagnosis.is_withdrawn else queries.list_silent(diagnosis),
         mark=record.about(diagnosis.urn) if diagnosis.is_public else None,
         **tell_progress(request, diagnosis),
         **(_tell_findings(diagnosis) if is_whole else {}),
@@ -48,7 +51,9 @@ def show_diagnosis(request: Request, public_id: str, slug: str) -> HttpResponse:
 @require_safe
 def download_text(request: Request, public_id: str, slug: str) -> HttpResponse:
     """Hand over the text that the record cites, as it was hashed."""
-    diagnosis = _find_public(request, public_id)
+    diagnosis = find_diagnosis(request, public_id)
+    if not diagnosis.is_public:
+        raise Http404
     return answer_file("json", diagnosis.slug, queries.write_text(diagnosis)[0])
 
 
@@ -70,7 +75,7 @@ def download_recipients(request: Request, public_id: str, shape: str) -> HttpRes
 def download_report(request: Request, public_id: str) -> HttpResponse:
     """Hand over the whole as a PDF; before it is published, to coordination alone."""
     diagnosis = find_diagnosis(request, public_id)
-    if not (diagnosis.is_published or policies.can_keep_diagnoses(request.actor, request.jurisdiction)):
+    if not (diagnosis.is_published or policies.can_change_diagnosis(request.actor, diagnosis)):
         raise Http404
     return answer_file("pdf", diagnosis.slug, exports.write_report(diagnosis), is_open=diagnosis.is_published)
 
@@ -78,6 +83,9 @@ def download_report(request: Request, public_id: str) -> HttpResponse:
 def find_diagnosis(request: Request, public_id: str) -> Diagnosis:
     """Return a diagnosis of the place that this reader may see; 404 otherwise."""
     return get_object_or_404(queries.diagnoses_for(request.actor, request.jurisdiction), public_id=public_id)
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, find_diagnosis, lambda request, public_id: DIAGNOSES.link(request).url)
 
 
 def tell_progress(request: Request, diagnosis: Diagnosis) -> dict[str, Any]:

@@ -19,14 +19,14 @@ from django.views.decorators.http import require_safe
 from tequio.diagnostics import actions, forms, policies, queries
 from tequio.diagnostics.lists import DIAGNOSES
 from tequio.diagnostics.models import Area, Diagnosis, Note, Recommendation
-from tequio.diagnostics.views.reading import find_diagnosis, tell_progress
+from tequio.diagnostics.views.reading import PAGES, find_diagnosis, tell_progress
 from tequio.diagnostics.vocab import WORDINGS_AT_ONCE
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
 
@@ -74,9 +74,9 @@ def show_workbench(request: Request, public_id: str) -> HttpResponse:
     """Show the parts of a diagnosis, and what is to be done next."""
     diagnosis = _find_own(request, public_id)
     unread = sum(one.name is None for one in queries.list_wordings(diagnosis))
-    return page(
-        request, "diagnostics/workbench.html", diagnosis=diagnosis, unread=unread, **tell_progress(request, diagnosis)
-    )
+    is_late = diagnosis.closes_on < request.jurisdiction.day_of(now())
+    told = {"unread": unread, "is_late": is_late, **tell_progress(request, diagnosis)}
+    return page(request, "diagnostics/workbench.html", diagnosis=diagnosis, **told)
 
 
 @login_required
@@ -89,23 +89,16 @@ def change_diagnosis(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def delete_diagnosis(request: Request, public_id: str) -> HttpResponse:
-    """Delete a diagnosis that was never public, after asking."""
-    diagnosis = _find_own(request, public_id)
-    require(policies.can_delete_diagnosis(request.actor, diagnosis))
-    goes = [*diagnosis.areas.all(), *diagnosis.notes.all(), *diagnosis.recommendations.all()]
-    delete, every = partial(actions.delete_diagnosis, diagnosis=diagnosis), DIAGNOSES.link(request).url
-    return ask_to_delete(request, delete, name=diagnosis, goes=goes, back=_back_to(diagnosis), then=every)
-
-
-@login_required
 def open_diagnosis(request: Request, public_id: str) -> HttpResponse:
-    """Make the scope, the form and the jurisdictions public, after asking."""
-    diagnosis, title = _find_own(request, public_id), _("Open the diagnosis")
+    """Make the scope, the form and the jurisdictions public, after asking; or bring back what was withdrawn."""
+    diagnosis, title = find_diagnosis(request, public_id), _("Open the diagnosis")
+    if diagnosis.is_public:
+        return PAGES.publish(request, public_id)
+    require(actions.WORKFLOW.can_publish(request.actor, diagnosis))
     return answer_form(
         request,
         RefusableForm(posted(request)),
-        partial(actions.open_diagnosis, diagnosis=diagnosis),
+        partial(actions.WORKFLOW.publish, item=diagnosis),
         title=title,
         lede=_(
             "Its scope, its form and its jurisdictions become public. No email is sent until a comptroller activates "
@@ -200,12 +193,14 @@ def _answer_part(request: Request, diagnosis: Diagnosis, kind: str, part: Any, *
 def _find_part(request: Request, kind: str, public_id: str) -> Any:
     require(policies.can_keep_diagnoses(request.actor, request.jurisdiction))
     found = _PARTS[kind].model.objects.select_related("diagnosis__jurisdiction")
-    return get_object_or_404(found, diagnosis__jurisdiction=request.jurisdiction, public_id=public_id)
+    part = get_object_or_404(found, diagnosis__jurisdiction=request.jurisdiction, public_id=public_id)
+    require(policies.can_change_diagnosis(request.actor, part.diagnosis))
+    return part
 
 
 def _find_own(request: Request, public_id: str) -> Diagnosis:
     diagnosis = find_diagnosis(request, public_id)
-    require(policies.can_keep_diagnoses(request.actor, request.jurisdiction))
+    require(policies.can_change_diagnosis(request.actor, diagnosis))
     return diagnosis
 
 

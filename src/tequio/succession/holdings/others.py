@@ -65,16 +65,18 @@ KINDS = (
     make_kind(
         "diagnosis-areas",
         _("Diagnoses that it follows up on"),
-        lambda _day: Area.objects.exclude(diagnosis__state=DiagnosisState.PUBLISHED).select_related(
-            "diagnosis__jurisdiction"
-        ),
+        lambda _day: Area.objects.filter(
+            diagnosis__state__in=(DiagnosisState.DRAFT, DiagnosisState.ASKING)
+        ).select_related("diagnosis__jurisdiction"),
         describe=lambda one: make_item(one, f"{one.diagnosis}: {one.name}"),
     ),
     make_kind(
         "diagnosis-recommendations",
         _("Recommendations of diagnoses"),
-        lambda _day: Recommendation.objects.exclude(state__in=(Uptake.FULFILLED, Uptake.DECLINED)).select_related(
-            "diagnosis__jurisdiction"
+        lambda _day: (
+            Recommendation.objects.exclude(state__in=(Uptake.FULFILLED, Uptake.DECLINED))
+            .exclude(diagnosis__state=DiagnosisState.WITHDRAWN)
+            .select_related("diagnosis__jurisdiction")
         ),
         describe=lambda one: make_item(one, f"{one.diagnosis}: {one.topic}"),
     ),

@@ -119,7 +119,9 @@ def _find_voices(own: QuerySet[Institution], place: int, day: date) -> list[Rema
         _sum_up(
             _("Diagnoses that it has not answered"),
             _("It is no longer reminded, and counts as not having answered. A successor is asked in its own name."),
-            Diagnosis.objects.filter(areas__recipients__in=silent).exclude(state=DiagnosisState.PUBLISHED),
+            Diagnosis.objects.filter(
+                areas__recipients__in=silent, state__in=(DiagnosisState.DRAFT, DiagnosisState.ASKING)
+            ),
             place,
         ),
         _sum_up(

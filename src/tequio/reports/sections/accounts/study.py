@@ -31,6 +31,9 @@ def tell_scope(scope: Scope) -> Iterator[Told]:
             (_("Its page"), write_address(study.get_absolute_url())),
         )
         yield table((_("What"), _("Information")), (one for one in said if one[1]), (1, 3))
+    elif scope.diagnosis and scope.diagnosis.is_withdrawn:
+        yield Paragraph(_("The diagnosis was withdrawn. Its page says why."))
+        yield Paragraph(write_address(scope.diagnosis.get_absolute_url()))
 
 
 def tell_method(scope: Scope) -> Iterator[Told]:
