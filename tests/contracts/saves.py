@@ -300,8 +300,8 @@ SAVES: dict[tuple[str, str], Save] = {
         reason=f"Otra razón: {by['at']}",
         **by,
     ),
-    ("consultations.call-corrected", "change_consultation"): lambda world, by: consultations.change_consultation(
-        consultation=world.call, values={"title": " Otra  pregunta "}, reason=f"Otra razón: {by['at']}", **by
+    ("consultations.call-corrected", "change_consultation"): lambda world, by: consultations.WORKFLOW.change(
+        item=world.call, values={"title": " Otra  pregunta "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("consultations.results-published", "publish_results"): lambda world, by: consultations.publish_results(
         consultation=world.call_concluded, decision=" Otra decisión. ", reason=f"Otra razón: {by['at']}", **by

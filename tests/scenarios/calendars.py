@@ -104,16 +104,16 @@ def make_consultation(world: Any, on: date) -> Thing:
     call = calls.draft(world, now(), purpose="Texto", opens_on=on, closes_on=FAR, questionnaire=survey)
 
     def change(said: Said) -> None:
-        told = {"consultation": call, "reason": "Cambió.", **by(world)}
+        told = {"reason": "Cambió.", **by(world)}
         if said.closes != thing.said.closes:
-            consultations.extend_consultation(closes_on=said.closes, **told)
+            consultations.extend_consultation(consultation=call, closes_on=said.closes, **told)
         else:
-            consultations.change_consultation(values={"purpose": said.words}, **told)
+            consultations.WORKFLOW.change(item=call, values={"purpose": said.words}, **told)
 
     thing = Thing(
         call,
         Said("Texto", on=on),
-        lambda: consultations.publish_consultation(consultation=call, **by(world)),
+        lambda: consultations.WORKFLOW.publish(item=call, **by(world)),
         change,
         ("words", "closes"),
     )

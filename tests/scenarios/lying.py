@@ -92,13 +92,16 @@ def _issue_reports(world: SimpleNamespace, at: datetime) -> None:
 
 
 def _consult(world: SimpleNamespace, at: datetime) -> None:
-    """Extend a call, undo a merging, withdraw a ranking, correct a survey; answer a diagnosis again."""
+    """Extend and withdraw calls, undo a merging, withdraw a ranking, correct a survey; answer a diagnosis again."""
     by: dict[str, Any] = {"actor": world.coordination, "at": at}
     later = world.call.closes_on + timedelta(days=5)
     world.call = consulting.extend_consultation(consultation=world.call, closes_on=later, reason="Llovió.", **by)
+    for title in ("Consulta repetida", "Consulta que volvió"):
+        slip = consulting.WORKFLOW.withdraw(item=calls.published(world, at, title=title), reason="Se repetía.", **by)
+    consulting.WORKFLOW.restore(item=slip, reason="No se repetía.", **by)
     proposing.separate_proposal(proposal=world.offered_twin, **by)
-    ranked = ranking.publish_ranking(ranking=calls.ranking(world, at, {"Aire": (5, 2, 5), "Luz": (1, 1, 1)}), **by)
-    world.ranking_withdrawn = ranking.withdraw_ranking(ranking=ranked, reason="Faltó un tema.", **by)
+    ranked = ranking.WORKFLOW.publish(item=calls.ranking(world, at, {"Aire": (5, 2, 5), "Luz": (1, 1, 1)}), **by)
+    world.ranking_withdrawn = ranking.WORKFLOW.withdraw(item=ranked, reason="Faltó un tema.", **by)
     said = {"institution": world.clarity_survey.institution, "title": "La gaceta", "address": "https://gaceta.example"}
     rating.publish_survey(survey=world.clarity_survey, **said, actor=world.liaison, at=at)
     diagnoses.answer(world.recipient_answered, at)

@@ -101,7 +101,8 @@ def call_everybody(world: SimpleNamespace, page: Any, site: str) -> Consultation
     page.check("[name=channels][value=paper]")
     words = {"title": "¿Qué necesita tu colonia?", "purpose": "Elegir el tema del piloto.", "audience": "El vecindario"}
     fill(page, **words, opens_on="2023-08-07", closes_on="2023-09-17", questionnaire=str(survey.pk), invited="100")
-    page.get_by_role("button", name="Publicar la consulta").click()
+    page.get_by_role("link", name="Publicar", exact=True).click()
+    page.get_by_role("button", name="Publicar", exact=True).click()
     return Consultation.objects.get(jurisdiction__slug=PLACE, state="public")
 
 
@@ -149,7 +150,7 @@ def rank(page: Any) -> None:
         page.select_option("[name=priority]", "3")
         page.fill("[name=priority_reason]", "No puede esperar mucho.")
         fill(page, feasibility="4", feasibility_reason="Hay equipo.", data=data, data_reason="Hay registros.")
-    page.click("text=Publicar la priorización")
+    page.get_by_role("link", name="Publicar", exact=True).click()
     fill(page)
     assert "4 × 5 × 5 × 4 × 3 = 1,200 puntos" in " ".join(page.locator("main").inner_text().split())
 

@@ -43,9 +43,7 @@ def tell_call(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any])
         "opens_on": place.day_of(who["at"]),
         "closes_on": place.day_of(who["at"]) + timedelta(days=told["days"]),
     }
-    actions.publish_consultation(
-        consultation=actions.draft_consultation(jurisdiction=place, values=values, **who), **who
-    )
+    actions.WORKFLOW.publish(item=actions.WORKFLOW.draft(jurisdiction=place, values=values, **who), **who)
 
 
 def tell_answers(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:

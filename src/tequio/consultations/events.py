@@ -80,6 +80,17 @@ class CallClosed(Fact):
     text: str
 
 
+class CallWithdrawn(Fact):
+    """A call in which nobody took part left the lists; its page stays, with the reason that `why` is the SHA-256 of."""
+
+    name = "consultations.call-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s withdrew a consultation in which nobody had taken part.")
+    shown = (Shown("consultations", is_listed=False),)
+
+    why: str
+
+
 class ResultsDrafted(Trace):
     """Somebody worked on the results of a call; `step` says on what. It holds nothing that people answered."""
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import Any, ClassVar
 
 from django.db import models
 from django.db.models import Q
@@ -10,27 +11,28 @@ from django.db.models import Q
 from tequio.consultations.vocab import LONGEST_TITLE, Channel, Mechanism, Stage, State
 from tequio.kit import ids, secret
 from tequio.kit.route import address_of, make_slug
-from tequio.people.models import Jurisdiction, Population
+from tequio.people.models import Jurisdiction, Population, Publishable
 from tequio.questionnaires.models import Answer, Questionnaire
-from tequio.record import queries as record
 
 
 class ConsultationQuerySet(models.QuerySet["Consultation"]):
     """Words about calls."""
 
     def only_public(self) -> ConsultationQuerySet:
-        """Keep what everybody may see."""
-        return self.exclude(state=State.DRAFT)
+        """Keep what was published, and not withdrawn."""
+        return self.exclude(state__in=(State.DRAFT, State.WITHDRAWN))
 
     def without_results(self, *, on: date) -> ConsultationQuerySet:
         """Keep what is closed on a day and has not said what came of it."""
         return self.filter(Q(state=State.CLOSED) | Q(state=State.PUBLIC, closes_on__lt=on))
 
 
-class Consultation(models.Model):
+class Consultation(Publishable):
     """A call (R139: convocatoria, consulta pública). Its days are whole days of its place, the last one too."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "consultations:{}"
+    PUBLISHED = State.PUBLIC
+
     salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="consultations")
     title = models.CharField(max_length=LONGEST_TITLE)
@@ -50,17 +52,13 @@ class Consultation(models.Model):
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     # Each extension and early close, all public: [{on, before, after, reason}].
     moves = models.JSONField(default=list, blank=True)
-    # Why it was last corrected: public.
-    reason = models.TextField(blank=True)
-    # Counts the changes of its words, so that nobody undoes one without seeing it.
-    revision = models.PositiveIntegerField(default=0)
     # As staff write them. Everybody reads `results`, which is frozen and holds no small count.
     conclusions = models.TextField(blank=True)
     decision = models.TextField(blank=True)
     results = models.JSONField(default=dict, blank=True)
     concluded_on = models.DateField(null=True, blank=True)
 
-    objects = ConsultationQuerySet.as_manager()
+    objects: ClassVar[Any] = ConsultationQuerySet.as_manager()
 
     class Meta:
         ordering = ["-closes_on", "-pk"]
@@ -80,12 +78,8 @@ class Consultation(models.Model):
         return make_slug(self.title) or "consulta"
 
     @property
-    def urn(self) -> str:
-        return record.urn("consultation", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != State.DRAFT
+    def stands(self) -> bool:
+        return self.is_public and not self.is_withdrawn
 
     @property
     def is_concluded(self) -> bool:

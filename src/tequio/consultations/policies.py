@@ -15,6 +15,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 
 _NOT_PUBLIC = _("This consultation is not public yet.")
+_WITHDRAWN = _("This consultation was withdrawn.")
 
 
 def can_keep_consultations(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
@@ -29,24 +30,17 @@ def can_take_part(consultation: Consultation, at: datetime) -> Decision:
     stage = _find_stage(consultation, at)
     if stage == Stage.OPEN:
         return YES
-    if stage == Stage.DRAFT:
-        return no(_NOT_PUBLIC)
+    if not consultation.stands:
+        return no(_WITHDRAWN if consultation.is_withdrawn else _NOT_PUBLIC)
     if stage == Stage.COMING:
         return no(_("This consultation opens on %(day)s.") % {"day": write_day(consultation.opens_on)})
     return no(_("This consultation closed on %(day)s.") % {"day": write_day(consultation.closes_on)})
 
 
-def can_delete_consultation(actor: Actor, consultation: Consultation) -> Decision:
-    """Delete a draft that was never public."""
-    if consultation.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_keep_consultations(actor, consultation.jurisdiction_id)
-
-
 def can_extend_consultation(actor: Actor, consultation: Consultation) -> Decision:
     """Give a public call a later last day, also once it closed; not after its results."""
-    if not consultation.is_public:
-        return no(_NOT_PUBLIC)
+    if not consultation.stands:
+        return no(_WITHDRAWN if consultation.is_withdrawn else _NOT_PUBLIC)
     if consultation.is_concluded:
         return no(_("Its results are published: call another consultation."))
     return can_keep_consultations(actor, consultation.jurisdiction_id)
@@ -61,8 +55,8 @@ def can_close_consultation(actor: Actor, consultation: Consultation, at: datetim
 
 def can_systematise(actor: Actor, consultation: Consultation) -> Decision:
     """Work on the results of a public call, in private."""
-    if not consultation.is_public:
-        return no(_NOT_PUBLIC)
+    if not consultation.stands:
+        return no(_WITHDRAWN if consultation.is_withdrawn else _NOT_PUBLIC)
     return can_keep_consultations(actor, consultation.jurisdiction_id)
 
 

@@ -13,6 +13,7 @@ class State(models.TextChoices):
     PUBLIC = "public", _("Called in public")
     CLOSED = "closed", _("Closed early")
     CONCLUDED = "concluded", _("Results published")
+    WITHDRAWN = "withdrawn", _("Consultation withdrawn")
 
 
 class Stage(models.TextChoices):
@@ -23,9 +24,17 @@ class Stage(models.TextChoices):
     OPEN = "open", _("Consultation open")
     CLOSED = "closed", _("Closed, without results")
     CONCLUDED = "concluded", _("Results published")
+    WITHDRAWN = "withdrawn", _("Consultation withdrawn")
 
 
-BADGES = {Stage.DRAFT: "draft", Stage.COMING: "", Stage.OPEN: "in-progress", Stage.CLOSED: "", Stage.CONCLUDED: "done"}
+BADGES = {
+    Stage.DRAFT: "draft",
+    Stage.COMING: "",
+    Stage.OPEN: "in-progress",
+    Stage.CLOSED: "",
+    Stage.CONCLUDED: "done",
+    Stage.WITHDRAWN: "incomplete",
+}
 
 
 class Channel(models.TextChoices):

@@ -28,6 +28,7 @@ from tequio.catalogue.events.datasets import DatasetWithdrawn
 from tequio.catalogue.events.versions import VersionErased, VersionWithdrawn
 from tequio.catalogue.inventory.events import LineWithdrawn
 from tequio.catalogue.planning.events import PublicationPlanWithdrawn
+from tequio.consultations.events import CallWithdrawn
 from tequio.consultations.priorities.events import RankingWithdrawn
 from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden
 from tequio.diagnostics.events import BriefWithdrawn, DiagnosisWithdrawn
@@ -78,6 +79,7 @@ TAKEN_BACK = (
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
+    CallWithdrawn,
     ReportWithdrawn, RequestReportWithdrawn, ScanRemoved,
     VersionErased, VersionWithdrawn, BriefWithdrawn, DiagnosisWithdrawn,
 )  # fmt: skip

@@ -1,13 +1,6 @@
 """Every change of calls and of their results."""
 
-from tequio.consultations.actions.calls import (
-    change_consultation,
-    close_consultation,
-    delete_consultation,
-    draft_consultation,
-    extend_consultation,
-    publish_consultation,
-)
+from tequio.consultations.actions.calls import WORKFLOW, close_consultation, extend_consultation
 from tequio.consultations.actions.results import (
     code_answers,
     count_options,

@@ -1,8 +1,8 @@
-"""Calls: write, publish, correct, extend, close."""
+"""Calls: write, publish, correct, withdraw, extend, close."""
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from typing import Any
 
@@ -14,14 +14,14 @@ from tequio.consultations.actions._locking import lock_call, name_call, take_wor
 from tequio.consultations.models import Consultation
 from tequio.consultations.vocab import LONGEST_TEXT, LONGEST_TITLE, MOST_DAYS, MOST_PEOPLE, Channel, State
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
-from tequio.kit.policy import Refused, require
+from tequio.kit.days import write_day
+from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.reason import take_reason
-from tequio.people.models import Jurisdiction
+from tequio.people.actions import Workflow
 from tequio.questionnaires import actions as questionnaires
 from tequio.questionnaires import queries as asked
 from tequio.questionnaires import vocab as asking
-from tequio.record.actions import audit, record
+from tequio.record.actions import record
 
 FIELDS = (
     "title", "purpose", "audience", "channels", "directions", "opens_on", "closes_on", "questionnaire",
@@ -33,91 +33,72 @@ _UNFIT = _(
 )
 
 
-@transaction.atomic
-def draft_consultation(
-    *, jurisdiction: Jurisdiction, values: Mapping[str, Any], actor: Actor, at: datetime
-) -> Consultation:
-    """Write a call, private until it is published. `values` holds any of FIELDS."""
-    require(policies.can_keep_consultations(actor, jurisdiction))
-    call = Consultation(jurisdiction=jurisdiction)
-    _fill_call(call, values)
-    call.save()
-    audit(events.CallDrafted(**name_call(call), after={"title": call.title}), actor=actor, at=at)
-    return call
+class CallWorkflow(Workflow[Consultation]):
+    """The life of a call. It is withdrawn only while nobody has taken part; after that it is closed."""
 
+    model = Consultation
+    drafted, deleted = events.CallDrafted, events.CallDeleted
+    published, corrected, withdrawn = events.CallPublished, events.CallCorrected, events.CallWithdrawn
 
-@transaction.atomic
-def change_consultation(
-    *,
-    consultation: Consultation,
-    values: Mapping[str, Any],
-    reason: str = "",
-    revision: int | None = None,
-    actor: Actor,
-    at: datetime,
-) -> Consultation:
-    """Change a call; once it is public, with a reason that is published. A reason alone changes nothing.
+    def can_keep(self, actor: Actor, item: Consultation) -> Decision:
+        return policies.can_keep_consultations(actor, item.jurisdiction_id)
 
-    A public one keeps its dates and its ways to take part. Raises Refused if somebody else saved since `revision`.
-    """
-    call = lock_call(consultation)
-    require(policies.can_keep_consultations(actor, call.jurisdiction))
-    before = queries.write_text(call)[1]
-    for name in ("opens_on", "closes_on", "questionnaire", "takes_proposals") if call.is_public else ():
-        if name in values and values[name] != getattr(call, name):
-            raise Refused(name, _("A public consultation keeps this as it was announced."))
-    _fill_call(call, values)
-    text = queries.write_text(call)[1]
-    if text == before:
-        return call
-    if revision not in (None, call.revision):
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    call.revision += 1
-    if call.is_public:
-        _check_ways(call)
-        call.reason = take_reason(reason)
-        call.save()
-        record(events.CallCorrected(**name_call(call), text=text, why=hash_text(call.reason)), actor=actor, at=at)
-    else:
-        call.save()
-        audit(events.CallDrafted(**name_call(call), after={"title": call.title}), actor=actor, at=at)
-    return call
+    def can_withdraw(self, actor: Actor, item: Consultation) -> Decision:
+        allowed = super().can_withdraw(actor, item)
+        if allowed and (item.is_concluded or queries.has_participation(item)):
+            return no(_("People have taken part in it, so it stays: close it, and say why in its results."))
+        return allowed
 
+    def lock(self, item: Consultation) -> Consultation:
+        return lock_call(item)
 
-@transaction.atomic
-def delete_consultation(*, consultation: Consultation, actor: Actor, at: datetime) -> None:
-    """Delete a call that was never public; its questionnaire stays."""
-    call = lock_call(consultation)
-    require(policies.can_delete_consultation(actor, call))
-    trace = events.CallDeleted(**name_call(call), before={"title": call.title})
-    call.delete()
-    audit(trace, actor=actor, at=at)
+    def fill(self, item: Consultation, values: Mapping[str, Any], at: datetime) -> None:
+        """Take any of FIELDS. A public one keeps its dates and its ways to take part."""
+        for name in ("opens_on", "closes_on", "questionnaire", "takes_proposals") if item.is_public else ():
+            if name in values and values[name] != getattr(item, name):
+                raise Refused(name, _("A public consultation keeps this as it was announced."))
+        _fill_call(item, values)
+        if item.is_public:
+            _check_ways(item)
 
+    def hash_words(self, item: Consultation) -> str:
+        return queries.write_text(item)[1]
 
-@transaction.atomic
-def publish_consultation(*, consultation: Consultation, actor: Actor, at: datetime) -> Consultation:
-    """Make a call public, and its questionnaire if that is a draft. Once more changes nothing.
+    def describe_facts(self, item: Consultation) -> dict[str, Any]:
+        return {"opens_on": item.opens_on, "closes_on": item.closes_on}
 
-    Raises Refused if its last day has passed, or nobody could take part.
-    """
-    call = lock_call(consultation)
-    require(policies.can_keep_consultations(actor, call.jurisdiction))
-    if call.is_public:
-        return call
-    if call.closes_on < call.jurisdiction.day_of(at):
-        raise Refused("closes_on", _("Its last day has passed: change its dates first."))
-    _check_ways(call)
-    call.state = State.PUBLIC
-    call.save()  # first, so that its questionnaire goes out as a part of it
-    if survey := call.questionnaire:
-        if survey.state == asking.State.CLOSED or survey.audience != asking.Audience.ANYBODY:
+    def check_ready(self, item: Consultation, at: datetime) -> None:
+        if item.closes_on < item.jurisdiction.day_of(at):
+            raise Refused("closes_on", _("Its last day has passed: change its dates first."))
+        _check_ways(item)
+        survey = item.questionnaire
+        if survey and (survey.state == asking.State.CLOSED or survey.audience != asking.Audience.ANYBODY):
             raise Refused("questionnaire", _UNFIT)
-        if survey.state == asking.State.DRAFT and (version := asked.version_in_draft(survey)):
+
+    def check_return(self, item: Consultation, at: datetime) -> None:
+        """Let it return as it was, even if it is over."""
+
+    def check_unused(self, item: Consultation) -> None:
+        """Spare the queries: nothing rests on a call before it is public."""
+
+    def list_warnings(self, item: Consultation, step: str) -> Iterable[Any]:
+        if step != "publish":
+            return ()
+        said = _("It will be open from %(first)s to %(last)s. After this it can only be extended or closed early.")
+        return [said % {"first": write_day(item.opens_on), "last": write_day(item.closes_on)}]
+
+    def prepare(self, item: Consultation, step: str, actor: Actor, at: datetime) -> None:
+        """Publish its questionnaire, if that is a draft; and let what was closed early return closed."""
+        if step == "restore" and item.moves and item.moves[-1]["after"] <= item.moves[-1]["before"]:
+            item.state = State.CLOSED
+        survey = item.questionnaire if step == "publish" else None
+        if survey and survey.state == asking.State.DRAFT and (version := asked.version_in_draft(survey)):
+            item.save()  # first, so that its questionnaire goes out as a part of it
             questionnaires.publish_version(version=version, actor=actor, at=at)
             survey.refresh_from_db()
-    dates: dict[str, Any] = {"opens_on": call.opens_on, "closes_on": call.closes_on}
-    record(events.CallPublished(**name_call(call), **dates, text=queries.write_text(call)[1]), actor=actor, at=at)
-    return call
+
+
+WORKFLOW = CallWorkflow()
 
 
 @transaction.atomic

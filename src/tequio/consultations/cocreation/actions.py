@@ -85,7 +85,7 @@ def attach_gathering(*, gathering: Gathering, consultation: Consultation | None,
     """Make a gathering part of a consultation of its place, or of none."""
     gathering = _lock_gathering(gathering)
     require(policies.can_attach_gathering(actor, gathering))
-    if consultation and consultation.jurisdiction_id != gathering.jurisdiction_id:
+    if consultation and (consultation.jurisdiction_id != gathering.jurisdiction_id or consultation.is_withdrawn):
         raise Refused("consultation", _("Choose one of this government's consultations."))
     held = Belonging.objects.filter(gathering=gathering).select_related("consultation").first()
     before = held.consultation if held else None

@@ -18,6 +18,7 @@ from tequio.kit.actor import Actor
 from tequio.people.models import Institution
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
+from tequio.people.vocab import Publicity
 from tequio.plans import queries as plans
 from tequio.plans.vocab import State
 from tequio.web.forms import RefusableForm
@@ -78,7 +79,7 @@ class BelongingForm(RefusableForm):
     def __init__(self, data: Any, *, gathering: Gathering, actor: Actor) -> None:
         super().__init__(data, initial={"consultation": queries.consultation_of(gathering, actor)})
         self.fields["consultation"] = forms.ModelChoiceField(
-            consultations_for(actor, gathering.jurisdiction),
+            consultations_for(actor, gathering.jurisdiction).exclude(state=Publicity.WITHDRAWN),
             label=_("Consultation that it is part of"),
             empty_label=_("Not part of any"),
             required=False,

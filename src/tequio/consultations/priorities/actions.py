@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -24,18 +24,57 @@ from tequio.consultations.priorities.vocab import (
     MOST_TOPICS,
     WEIGHTS,
     Factor,
-    State,
 )
 from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.vocab import LONGEST_TEXT, LONGEST_TITLE, Mechanism
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row, reload_row
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.text import fold
+from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
+from tequio.record.actions import audit
+
+
+class RankingWorkflow(Workflow[Ranking]):
+    """The life of a ranking. It is never corrected: another begins from a copy."""
+
+    model = Ranking
+    drafted, deleted = events.RankingDrafted, events.RankingDeleted
+    published, withdrawn = events.RankingPublished, events.RankingWithdrawn
+
+    def can_keep(self, actor: Actor, item: Ranking) -> Decision:
+        return policies.can_keep_rankings(actor, item.jurisdiction_id)
+
+    def can_change(self, actor: Actor, item: Ranking) -> Decision:
+        if item.is_public:
+            return no(_("A published ranking cannot be changed: begin another from a copy."))
+        return self.can_keep(actor, item)
+
+    def lock(self, item: Ranking) -> Ranking:
+        return lock_row(queries.rankings(), item.pk)
+
+    def hash_words(self, item: Ranking) -> str:
+        return queries.write_text(item)[1]
+
+    def describe_facts(self, item: Ranking) -> dict[str, Any]:
+        return {"topics": item.candidates.count}
+
+    def check_ready(self, item: Ranking, at: datetime) -> None:
+        if lacking := queries.say_what_lacks(list(item.candidates.all())):
+            raise Refused(None, lacking)
+
+    def list_warnings(self, item: Ranking, step: str) -> Iterable[Any]:
+        if step == "publish":
+            return [_("Its weights, scores and reasons go into the public record, and never change again.")]
+        return item.candidates.all() if step == "delete" else ()
+
+    def prepare(self, item: Ranking, step: str, actor: Actor, at: datetime) -> None:
+        if step == "publish":
+            item.published_on = item.jurisdiction.day_of(at)
+
+
+WORKFLOW = RankingWorkflow()
 
 
 @transaction.atomic
@@ -68,21 +107,11 @@ def change_ranking(
     *, ranking: Ranking, title: str, purpose: str, weights: Mapping[str, int], actor: Actor, at: datetime
 ) -> Ranking:
     """Change the words and the weights of a draft."""
-    ranking = _lock_ranking(ranking)
-    require(policies.can_change_ranking(actor, ranking))
+    ranking = WORKFLOW.lock(ranking)
+    require(WORKFLOW.can_change(actor, ranking))
     _fill_ranking(ranking, title, purpose, weights)
     _trace_draft(ranking, actor, at)
     return ranking
-
-
-@transaction.atomic
-def delete_ranking(*, ranking: Ranking, actor: Actor, at: datetime) -> None:
-    """Delete a ranking that was never public, with its topics."""
-    ranking = _lock_ranking(ranking)
-    require(policies.can_delete_ranking(actor, ranking))
-    trace = events.RankingDeleted(**_name_ranking(ranking), before={"title": ranking.title})
-    ranking.delete()
-    audit(trace, actor=actor, at=at)
 
 
 @transaction.atomic
@@ -91,8 +120,8 @@ def bring_needs(*, ranking: Ranking, needs: Collection[str], actor: Actor, at: d
 
     A need that the ranking has already, or a topic of the same name, stays as it is.
     """
-    ranking = _lock_ranking(ranking)
-    require(policies.can_change_ranking(actor, ranking))
+    ranking = WORKFLOW.lock(ranking)
+    require(WORKFLOW.can_change(actor, ranking))
     before = list(ranking.candidates.all())
     taken, brought = {one.need for one in before} | {fold(one.title) for one in before}, []
     for call in queries.offer_calls(ranking):
@@ -126,8 +155,8 @@ def save_topic(
 
     Only a new one takes a `proposal`. Raises Refused for a score without its reason.
     """
-    ranking = _lock_ranking(ranking)
-    require(policies.can_change_ranking(actor, ranking))
+    ranking = WORKFLOW.lock(ranking)
+    require(WORKFLOW.can_change(actor, ranking))
     kept = _find_topic(ranking, topic) if topic else _begin_topic(ranking, proposal)
     kept.title = " ".join(take_words("title", title, LONGEST_TITLE).split())
     if fold(kept.title) in {fold(one.title) for one in ranking.candidates.all() if one.pk != kept.pk}:
@@ -155,54 +184,15 @@ def save_topic(
 @transaction.atomic
 def remove_topic(*, topic: Candidate, actor: Actor, at: datetime) -> None:
     """Take a topic out of a draft."""
-    ranking = _lock_ranking(topic.ranking)
-    require(policies.can_change_ranking(actor, ranking))
+    ranking = WORKFLOW.lock(topic.ranking)
+    require(WORKFLOW.can_change(actor, ranking))
     _find_topic(ranking, topic).delete()
     _trace_draft(ranking, actor, at)
 
 
-@transaction.atomic
-def publish_ranking(*, ranking: Ranking, actor: Actor, at: datetime) -> Ranking:
-    """Freeze a ranking and make it public. Once more changes nothing.
-
-    Raises Refused with fewer than two topics, or while one lacks a score.
-    """
-    ranking = _lock_ranking(ranking)
-    require(policies.can_keep_rankings(actor, ranking.jurisdiction))
-    if ranking.is_public:
-        return ranking
-    topics = list(ranking.candidates.all())
-    if lacking := queries.say_what_lacks(topics):
-        raise Refused(None, lacking)
-    ranking.state, ranking.published_on = State.PUBLISHED, ranking.jurisdiction.day_of(at)
-    ranking.save()
-    text = queries.write_text(ranking)[1]
-    record(events.RankingPublished(**_name_ranking(ranking), topics=len(topics), text=text), actor=actor, at=at)
-    return ranking
-
-
-@transaction.atomic
-def withdraw_ranking(*, ranking: Ranking, reason: str, actor: Actor, at: datetime) -> Ranking:
-    """Say that a ranking no longer holds; its page stays, with the reason."""
-    ranking = _lock_ranking(ranking)
-    require(policies.can_withdraw_ranking(actor, ranking))
-    ranking.state, ranking.reason = State.WITHDRAWN, take_reason(reason)
-    ranking.save()
-    record(events.RankingWithdrawn(**_name_ranking(ranking), why=hash_text(ranking.reason)), actor=actor, at=at)
-    return ranking
-
-
-def _lock_ranking(ranking: Ranking) -> Ranking:
-    return lock_row(queries.rankings(), ranking.pk)
-
-
-def _name_ranking(ranking: Ranking) -> dict[str, Any]:
-    return {"tenant": ranking.jurisdiction.urn, "subject": ranking.urn}
-
-
 def _trace_draft(ranking: Ranking, actor: Actor, at: datetime) -> None:
     after = {"title": ranking.title, "weights": ranking.weights}
-    audit(events.RankingDrafted(**_name_ranking(ranking), after=after), actor=actor, at=at)
+    audit(events.RankingDrafted(**ranking.envelope, after=after), actor=actor, at=at)
 
 
 def _fill_ranking(ranking: Ranking, title: str, purpose: str, weights: Mapping[str, int]) -> None:

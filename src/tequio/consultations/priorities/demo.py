@@ -25,7 +25,7 @@ def tell_ranking(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, An
         scores |= said["scores"]
         datasets = list(published_datasets().filter(jurisdiction=place, title__in=said.get("datasets", ())))
         actions.save_topic(ranking=ranking, topic=topic, title=title, scores=scores, datasets=datasets, **who)
-    actions.publish_ranking(ranking=ranking, **who)
+    actions.WORKFLOW.publish(item=ranking, **who)
 
 
 TELLERS = {"ranking": tell_ranking}

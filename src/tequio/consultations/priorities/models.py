@@ -12,29 +12,27 @@ from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.vocab import LONGEST_TITLE
 from tequio.kit import ids
 from tequio.kit.route import make_slug
-from tequio.people.models import Jurisdiction
+from tequio.people.models import Jurisdiction, Publishable
 from tequio.record import queries as record
 
 
-class Ranking(models.Model):
+class Ranking(Publishable):
     """Topics in the order of feasibility, priority, demand and data (R131). Once published nothing in it changes."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "consultations:{}_ranking"
+    TOLD = ("title", "purpose", "weights")
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="rankings")
     title = models.CharField(max_length=LONGEST_TITLE)
     purpose = models.TextField()
     # {factor: how many times its score is multiplied}.
     weights = models.JSONField(default=dict)
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
+    revision = 0  # type: ignore[assignment]  # it is never corrected
     published_on = models.DateField(null=True, blank=True)
-    # Why it was withdrawn: public.
-    reason = models.TextField(blank=True)
 
     class Meta:
         ordering = ["-published_on", "-pk"]
-
-    def __str__(self) -> str:
-        return self.title
 
     def get_absolute_url(self) -> str:
         return reverse("consultations:ranking", args=[self.jurisdiction.slug, self.public_id, self.slug])
@@ -42,14 +40,6 @@ class Ranking(models.Model):
     @property
     def slug(self) -> str:
         return make_slug(self.title) or "prioridades"
-
-    @property
-    def urn(self) -> str:
-        return record.urn("ranking", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != State.DRAFT
 
     @property
     def factors(self) -> list[Factor]:

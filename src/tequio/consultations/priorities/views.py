@@ -12,7 +12,6 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from tequio.consultations.forms import ReasonForm
 from tequio.consultations.priorities import actions, forms, policies, queries
 from tequio.consultations.priorities.lists import RANKINGS, TOPIC_COLUMNS
 from tequio.consultations.priorities.models import Ranking
@@ -23,11 +22,11 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.bars import make_bars
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import posted
 from tequio.web.page import canonical, page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.views.lists import hand_over_rows
-from tequio.web.ways import Link
+from tequio.web.views.workflow import WorkflowPages, link_to
 
 
 @require_safe
@@ -46,7 +45,6 @@ def show_ranking(request: Request, public_id: str, slug: str) -> HttpResponse:
         factors=[(one.label, WEIGHTS[ranking.weights[one]], SCALES[one]) for one in ranking.factors],
         most=BEST ** sum(ranking.weights.values()),
         **_read_next_steps(request, ranking),
-        lacking=queries.say_what_lacks([one.topic for one in standings]),
         mark=record.about(ranking.urn) if ranking.is_public else None,
     )
 
@@ -90,17 +88,7 @@ def change_ranking(request: Request, public_id: str) -> HttpResponse:
     ranking = _find_draft(request, public_id)
     form, save = forms.RankingForm(posted(request), ranking=ranking), partial(actions.change_ranking, ranking=ranking)
     title, done = _("Change its title or its weights"), _("The draft was saved.")
-    return answer_form(request, form, save, title=title, back=_back_to_ranking(ranking), done=done, then=redirect)
-
-
-@login_required
-def delete_ranking(request: Request, public_id: str) -> HttpResponse:
-    """Delete a ranking that was never public, after asking."""
-    ranking = _find_ranking(request, public_id)
-    require(policies.can_delete_ranking(request.actor, ranking))
-    delete, back = partial(actions.delete_ranking, ranking=ranking), _back_to_ranking(ranking)
-    goes, after = ranking.candidates.all(), RANKINGS.link(request).url
-    return ask_to_delete(request, delete, name=ranking, goes=goes, back=back, then=after)
+    return answer_form(request, form, save, title=title, back=link_to(ranking), done=done, then=redirect)
 
 
 @login_required
@@ -117,7 +105,7 @@ def bring_needs(request: Request, public_id: str) -> HttpResponse:
         partial(actions.bring_needs, ranking=ranking),
         title=_("Bring needs from a consultation"),
         lede=_("Each becomes a topic, with a demand that follows from its mentions. You can change it."),
-        back=_back_to_ranking(ranking),
+        back=link_to(ranking),
         done=_("The draft was saved."),
     )
 
@@ -133,7 +121,7 @@ def edit_topic(request: Request, public_id: str, topic_id: str = "") -> HttpResp
         partial(actions.save_topic, ranking=ranking, topic=topic),
         title=_("Score the topic") if topic else _("Add a topic"),
         lede=_("Every score is published with its reason. You can leave some for later."),
-        back=_back_to_ranking(ranking),
+        back=link_to(ranking),
         done=_("The draft was saved."),
     )
 
@@ -142,55 +130,15 @@ def edit_topic(request: Request, public_id: str, topic_id: str = "") -> HttpResp
 def remove_topic(request: Request, public_id: str, topic_id: str) -> HttpResponse:
     """Take a topic out of a draft, after asking."""
     ranking = _find_draft(request, public_id)
-    topic, back = get_object_or_404(ranking.candidates, public_id=topic_id), _back_to_ranking(ranking)
+    topic, back = get_object_or_404(ranking.candidates, public_id=topic_id), link_to(ranking)
     return ask_to_delete(request, partial(actions.remove_topic, topic=topic), name=topic, back=back, then=back.url)
-
-
-@login_required
-def publish_ranking(request: Request, public_id: str) -> HttpResponse:
-    """Freeze a ranking and make it public, after asking."""
-    ranking = _find_ranking(request, public_id)
-    require(policies.can_keep_rankings(request.actor, request.jurisdiction))
-    title = _("Publish the ranking")
-    return answer_form(
-        request,
-        RefusableForm(posted(request)),
-        partial(actions.publish_ranking, ranking=ranking),
-        title=title,
-        lede=_("Its weights, scores and reasons go into the public record, and never change again."),
-        button=title,
-        back=_back_to_ranking(ranking),
-        done=_("The ranking is public now."),
-    )
-
-
-@login_required
-def withdraw_ranking(request: Request, public_id: str) -> HttpResponse:
-    """Say that a ranking no longer holds."""
-    ranking = _find_ranking(request, public_id)
-    require(policies.can_withdraw_ranking(request.actor, ranking))
-    title = _("Withdraw the ranking")
-    return answer_form(
-        request,
-        ReasonForm(posted(request)),
-        partial(actions.withdraw_ranking, ranking=ranking),
-        title=title,
-        lede=ranking,
-        button=title,
-        is_danger=True,
-        back=_back_to_ranking(ranking),
-        done=_("The ranking was withdrawn, and its page says why."),
-    )
-
-
-def _back_to_ranking(ranking: Ranking) -> Link:
-    return Link(ranking, ranking.get_absolute_url())
 
 
 def _read_next_steps(request: Request, ranking: Ranking) -> dict[str, Any]:
     return {
         "may_keep": policies.can_keep_rankings(request.actor, request.jurisdiction),
-        "may_change": policies.can_change_ranking(request.actor, ranking),
+        "may_change": actions.WORKFLOW.can_change(request.actor, ranking),
+        "buttons": PAGES.offer(request, ranking),
         "sequels": keep_used(one for links in queries.sequels.ask(ranking, request.actor) for one in links),
     }
 
@@ -201,5 +149,8 @@ def _find_ranking(request: Request, public_id: str) -> Ranking:
 
 def _find_draft(request: Request, public_id: str) -> Ranking:
     ranking = _find_ranking(request, public_id)
-    require(policies.can_change_ranking(request.actor, ranking))
+    require(actions.WORKFLOW.can_change(request.actor, ranking))
     return ranking
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, _find_ranking, lambda request, **_keys: RANKINGS.link(request).url)

@@ -26,8 +26,8 @@ def tell_call(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any])
     """Publish a consultation that takes proposals, from the day of its line and for so many more."""
     first = plan.jurisdiction.day_of(who["at"])
     values = {**told, "takes_proposals": True, "opens_on": first, "closes_on": first + timedelta(days=told["days"])}
-    draft = calls.draft_consultation(jurisdiction=plan.jurisdiction, values=values, **who)
-    calls.publish_consultation(consultation=draft, **who)
+    draft = calls.WORKFLOW.draft(jurisdiction=plan.jurisdiction, values=values, **who)
+    calls.WORKFLOW.publish(item=draft, **who)
 
 
 def tell_proposal(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:

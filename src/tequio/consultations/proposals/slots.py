@@ -42,7 +42,7 @@ def fill() -> None:
 def show_in_call(call: Consultation, actor: Actor, at: datetime) -> list[PagePart]:
     """Offer to propose, and show the most supported proposals and who was heard by them."""
     counted = queries.count_proposals(call)
-    if not (call.is_public and (call.takes_proposals or counted["received"])):
+    if not (call.stands and (call.takes_proposals or counted["received"])):
         return []
     told = {
         "counted": counted,

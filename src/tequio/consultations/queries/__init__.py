@@ -8,6 +8,7 @@ from tequio.consultations.queries.calls import (
     find_open_surveys,
     find_owner,
     findable_consultations,
+    has_participation,
     offer_questionnaires,
     page_parts,
     public_consultations,

@@ -7,12 +7,13 @@ from dataclasses import dataclass, field
 from datetime import datetime
 from typing import Any, Literal
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, ManyToOneRel, OuterRef, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.events import TOLD
 from tequio.consultations.models import Consultation, ConsultationQuerySet
 from tequio.consultations.vocab import State
+from tequio.contributions.models import Thread
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
@@ -22,7 +23,7 @@ from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.questionnaires import vocab as asking
-from tequio.questionnaires.models import Questionnaire
+from tequio.questionnaires.models import Questionnaire, Response
 from tequio.questionnaires.queries import Owner, reserved
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
@@ -59,7 +60,17 @@ def public_consultations() -> ConsultationQuerySet:
 def consultations_for(actor: Actor, jurisdiction: Jurisdiction) -> ConsultationQuerySet:
     """Return the calls of a place whose page an actor may see."""
     found = consultations().filter(jurisdiction=jurisdiction)
-    return found if coordinates(actor, jurisdiction) else found.only_public()
+    return found if coordinates(actor, jurisdiction) else found.exclude(state=State.DRAFT)
+
+
+def has_participation(call: Consultation) -> bool:
+    """Tell whether anybody answered, proposed or commented, or anything else belongs to it, such as a gathering."""
+    answered = Response.objects.only_submitted().filter(version__questionnaire=OuterRef("questionnaire"))
+    found = Q(Exists(answered)) | Q(Exists(Thread.objects.filter(subject=call.urn)))
+    for link in Consultation._meta.get_fields(include_hidden=True):
+        if isinstance(link, ManyToOneRel):
+            found |= Q(Exists(link.related_model._base_manager.filter(**{link.field.name: call})))
+    return bool(Consultation.objects.filter(found, pk=call.pk).exists())
 
 
 def offer_questionnaires(jurisdiction: Jurisdiction, consultation: Consultation | None) -> QuerySet[Questionnaire]:
@@ -80,7 +91,8 @@ def find_open_surveys(jurisdiction: Jurisdiction | None) -> QuerySet[Questionnai
 
 def find_owner(questionnaire: Questionnaire) -> Owner | None:
     """Say which public call asks with a questionnaire, and when that takes answers."""
-    call = Consultation.objects.only_public().select_related("jurisdiction").filter(questionnaire=questionnaire).first()
+    found = Consultation.objects.exclude(state=State.DRAFT).select_related("jurisdiction")
+    call = found.filter(questionnaire=questionnaire).first()
     if call is None:
         return None
     refusal = "" if call.state == State.PUBLIC else _("This consultation has closed.")
@@ -101,9 +113,9 @@ def write_text(consultation: Consultation) -> tuple[str, str]:
 
 @resolves_only("consultation")
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
-    """Say what public calls some urns name; anybody may comment on one."""
+    """Say what public calls some urns name; anybody may comment on one that stands."""
     return {
-        one.urn: Resolved(one.title, one.get_absolute_url(), one.jurisdiction.urn, one.urn, is_open=True)
+        one.urn: Resolved(one.title, one.get_absolute_url(), one.jurisdiction.urn, one.urn, is_open=one.stands)
         for one in _calls_by_urn(urns)
     }
 
@@ -116,11 +128,11 @@ def findable_consultations() -> Source:
 def _calls_by_urn(urns: Iterable[str]) -> ConsultationQuerySet:
     prefix = record.urn("consultation", "")
     ids = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
-    return Consultation.objects.only_public().filter(public_id__in=ids).select_related("jurisdiction")
+    return Consultation.objects.exclude(state=State.DRAFT).filter(public_id__in=ids).select_related("jurisdiction")
 
 
 def _read_documents(urns: Iterable[str]) -> Iterator[Document]:
-    for one in _calls_by_urn(urns):
+    for one in _calls_by_urn(urns).only_public():
         said = [one.purpose, one.audience, one.results.get("conclusions", ""), one.results.get("decision", "")]
         text, place = "\n".join(said + [need["title"] for need in one.results.get("needs", ())]), one.jurisdiction
         until = one.closes_on if one.state == State.PUBLIC else None

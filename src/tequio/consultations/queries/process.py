@@ -21,9 +21,11 @@ from tequio.web.process import Process, Status, address_calendar, say_day, say_e
 
 def describe_process(call: Consultation, today: date) -> Process:
     """Return the head of its page."""
-    status = Status(call.stage_on(today))
+    status = Status.CANCELLED if call.is_withdrawn else Status(call.stage_on(today))
     after = {Status.CLOSED: _("It has no results yet."), Status.CONCLUDED: _("Its results are here.")}.get(status)
     term = _("It closed on %(day)s.") % {"day": say_day(call.closes_on, today)}
+    if call.is_withdrawn:
+        return Process(_("Public consultation"), call.title, call.urn, status, "", call.purpose)
     return Process(
         what=_("Public consultation"),
         title=call.title,

@@ -33,7 +33,7 @@ NIGHT = timedelta(hours=12)  # the same day in the place, and the next in UTC
 def test_a_draft_changes_up_to_its_limits_and_is_published_once_on_its_last_day(here: Any, at: datetime) -> None:
     population, foreign = (one.jurisdiction.populations.create(name="Todos", total=9) for one in (here, here.far))
     call = worlds.draft(here, at, closes_on=TODAY + 731 * DAY)
-    change = partial(actions.change_consultation, consultation=call, **here.by)
+    change = partial(actions.WORKFLOW.change, item=call, **here.by)
     for field, wrong in (
         ("closes_on", TODAY + 732 * DAY),
         ("invited", vocab.MOST_PEOPLE + 1),
@@ -54,7 +54,7 @@ def test_a_draft_changes_up_to_its_limits_and_is_published_once_on_its_last_day(
     assert list(forms.CallForm(jurisdiction=here.jurisdiction).fields["population"].queryset) == [population]
 
     for _twice in range(2):
-        call = actions.publish_consultation(consultation=call, actor=here.coordination, at=at + NIGHT)
+        call = actions.WORKFLOW.publish(item=call, actor=here.coordination, at=at + NIGHT)
 
     (text, cited), days = queries.write_text(call), {"opens_on": "2023-06-12", "closes_on": "2023-06-12"}
     assert (
@@ -109,13 +109,13 @@ def test_closing_and_extending_move_its_last_day_in_public_and_its_questionnaire
         {"on": "2023-06-13", "before": "2023-06-12", "after": "2023-06-13", "reason": "Faltan."},
     ]
     for act in (
-        partial(extend, closes_on=TODAY),
-        partial(actions.close_consultation, reason=""),
-        partial(actions.change_consultation, values={}),
-        actions.publish_consultation,
+        partial(extend, consultation=call, closes_on=TODAY),
+        partial(actions.close_consultation, consultation=call, reason=""),
+        partial(actions.WORKFLOW.change, item=call, values={}),
+        partial(actions.WORKFLOW.publish, item=worlds.draft(here, at)),
     ):
         with denied("Only the coordination"):
-            act(consultation=call, actor=here.far.coordination, at=at)
+            act(actor=here.far.coordination, at=at)
 
 
 def test_its_state_and_its_days_say_what_may_be_done_and_where_it_is_offered(here: Any, at: datetime) -> None:
@@ -128,6 +128,8 @@ def test_its_state_and_its_days_say_what_may_be_done_and_where_it_is_offered(her
         ("public", 1, "extend results owed"),
         ("closed", 0, "extend results owed"),
         ("concluded", 1, "results"),
+        ("withdrawn", 0, ""),
+        ("withdrawn", 1, ""),
     ):
         put(call, state=state)
         now, day = at + days * DAY + NIGHT, TODAY + days * DAY
@@ -135,7 +137,7 @@ def test_its_state_and_its_days_say_what_may_be_done_and_where_it_is_offered(her
         assert slots.OUTLET.rows(place, day).exists() is ("close" in allowed)
         for actor, steps in ((here.coordination, set(allowed.split()) - {"part"}), (here.liaison, set())):
             may = {
-                "delete": policies.can_delete_consultation(actor, call),
+                "delete": actions.WORKFLOW.can_delete(actor, call),
                 "extend": policies.can_extend_consultation(actor, call),
                 "close": policies.can_close_consultation(actor, call, now),
                 "results": policies.can_publish_results(actor, call, now),
@@ -166,8 +168,8 @@ def test_a_draft_is_neither_listed_named_nor_found_and_only_it_is_deleted(here: 
         None,
     ]
     with denied("It cannot be deleted: it has been public"):
-        actions.delete_consultation(consultation=call, **here.by)
-    actions.delete_consultation(consultation=draft, **here.by)
+        actions.WORKFLOW.delete(item=call, **here.by)
+    actions.WORKFLOW.delete(item=draft, **here.by)
     assert set(Consultation.objects.all()) == {call, far}
 
 
@@ -184,7 +186,7 @@ def test_it_asks_with_a_questionnaire_of_its_place_that_anybody_may_still_answer
         [free],
     )
     with refused("is not closed", "questionnaire"):
-        actions.publish_consultation(consultation=call, **here.by)
+        actions.WORKFLOW.publish(item=call, **here.by)
 
 
 def test_what_waits_in_a_place_or_in_a_call_is_listed_from_the_oldest_on(here: Any, at: datetime) -> None:

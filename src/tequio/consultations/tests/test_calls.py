@@ -74,9 +74,9 @@ def test_a_public_call_keeps_its_dates_and_is_corrected_with_a_reason(world, at,
         ({"directions": ""}, {"reason": "Nadie podría participar."}),
     ):
         with pytest.raises(Refused):
-            actions.change_consultation(consultation=call, values=values, **more, **by)
+            actions.WORKFLOW.change(item=call, values=values, **more, **by)
 
-    call = actions.change_consultation(consultation=call, values={"title": "Otra"}, reason="Errata.", **by)
+    call = actions.WORKFLOW.change(item=call, values={"title": "Otra"}, reason="Errata.", **by)
 
     assert (call.title, call.reason) == ("Otra", "Errata.")
 

@@ -47,7 +47,7 @@ def test_exact_ties_are_ties_and_a_weight_moves_the_order(world, at, by):
 
     assert list_places(ranking)[:3] == [(1, "Rutas", 200), (2, "Luz", 125), (3, "Aire", 80)]
     with pytest.raises(Refused, match="Falta"):
-        actions.publish_ranking(ranking=ranking, **by)
+        actions.WORKFLOW.publish(item=ranking, **by)
 
 
 def test_priority_counts_where_a_ranking_weighs_it_and_is_told_nowhere_else(world, at, by):
@@ -103,7 +103,7 @@ def test_a_published_ranking_is_frozen_cited_and_read_by_the_lab(world, at, by, 
     topic = actions.save_topic(ranking=ranking, title="=Agua", scores=GOOD, datasets=[dataset], proposal=proposal, **by)
     assert (queries.find_winners(world.jurisdiction), find_citations(dataset)) == ([], [])
 
-    actions.publish_ranking(ranking=ranking, **by)
+    actions.WORKFLOW.publish(item=ranking, **by)
 
     (winner,) = queries.find_winners(world.jurisdiction)
     assert (winner.topic, winner.points, winner.public_datasets) == (topic, 256, [dataset])
@@ -135,7 +135,7 @@ def test_a_draft_says_what_it_lacks_instead_of_offering_to_publish(world, at, by
     actions.save_topic(ranking=ranking, title="Luz", scores=GOOD, **by)
     whole = client.get(ranking.get_absolute_url()).text
 
-    assert [("dos temas" in one, "Publicar la priorización" in one) for one in (alone, whole)] == [
+    assert [("dos temas" in one, "/publicar/" in one) for one in (alone, whole)] == [
         (True, False),
         (False, True),
     ]
@@ -143,10 +143,10 @@ def test_a_draft_says_what_it_lacks_instead_of_offering_to_publish(world, at, by
 
 @pytest.mark.postgres
 def test_a_mistake_is_withdrawn_and_begun_again_from_a_copy(world, at, by, client):
-    ranking = actions.publish_ranking(ranking=worlds.ranking(world, at, {"Aire": (2, 2, 2), "Luz": (4, 1, 2)}), **by)
+    ranking = actions.WORKFLOW.publish(item=worlds.ranking(world, at, {"Aire": (2, 2, 2), "Luz": (4, 1, 2)}), **by)
     assert [one.topic.title for one in queries.find_winners(world.jurisdiction)] == ["Aire", "Luz"]
 
-    actions.withdraw_ranking(ranking=ranking, reason="Faltó un peso.", **by)
+    actions.WORKFLOW.withdraw(item=ranking, reason="Faltó un peso.", **by)
     words = {"title": "Otra vez", "purpose": "Elegir.", "weights": {"demand": 2}}
     copy = actions.draft_ranking(jurisdiction=world.jurisdiction, copy_of=ranking, **words, **by)
 
@@ -160,7 +160,7 @@ def test_its_page_costs_the_same_however_many_topics(world, at, by, client):
     costs = []
     for count in (2, 2, 20):
         made = worlds.ranking(world, at, {f"Tema {number}": (1, 2, 3) for number in range(count)})
-        url = actions.publish_ranking(ranking=made, **by).get_absolute_url()
+        url = actions.WORKFLOW.publish(item=made, **by).get_absolute_url()
         with CaptureQueriesContext(connection) as asked:
             assert client.get(url).text.count('<article class="file"') == count
         costs.append(len(asked))

@@ -38,7 +38,7 @@ def test_a_call_is_not_published_once_its_questionnaire_is_only_for_some(world, 
     call = worlds.draft(world, at, questionnaire=survey)
     questionnaires.change_questionnaire(questionnaire=survey, values={"audience": "asked"}, **by)
     with refused("that anybody may answer", "questionnaire"):
-        actions.publish_consultation(consultation=call, **by)
+        actions.WORKFLOW.publish(item=call, **by)
     assert not queries.consultations().get().is_public
 
 
@@ -99,8 +99,8 @@ def test_a_ranking_takes_only_what_it_offers_and_has_room_for(world, at, by, mon
     priorities.remove_topic(topic=topic, **by)
     with refused("This topic was removed"):
         save(topic=topic)
-    with denied("Only a published ranking"):
-        priorities.withdraw_ranking(ranking=ranking, reason="Ya no sirve.", **by)
+    with denied("It is a draft"):
+        priorities.WORKFLOW.withdraw(item=ranking, reason="Ya no sirve.", **by)
 
 
 def test_a_survey_of_clarity_needs_a_title_and_all_three_answers(world, at, by):

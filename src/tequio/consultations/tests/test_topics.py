@@ -9,7 +9,7 @@ from typing import Any
 from unittest.mock import patch
 
 from tequio.catalogue.tests import worlds as catalogue
-from tequio.consultations.priorities import actions, forms, lists, policies, queries, slots
+from tequio.consultations.priorities import actions, forms, lists, queries, slots
 from tequio.consultations.tests import worlds
 from tequio.consultations.tests.worlds_proposals import (
     open_call,
@@ -49,7 +49,7 @@ def test_a_topic_is_told_and_copied_with_its_sources(here: Any, at: datetime, mo
     assert queries.cite_dataset(cited) == slots.tell_rankings(call, STRANGER, at) == []
 
     for days in (0.5, 2):
-        ranking = actions.publish_ranking(ranking=ranking, actor=here.coordination, at=at + timedelta(days=days))
+        ranking = actions.WORKFLOW.publish(item=ranking, actor=here.coordination, at=at + timedelta(days=days))
 
     (text, mark), standing = queries.write_text(ranking), queries.find_standing(topic)
     sources = {"points": 90, "consultation": call.urn, "proposal": proposal.urn, "datasets": [cited.urn]}
@@ -95,7 +95,7 @@ def test_nothing_changes_in_a_published_ranking(here: Any) -> None:
         with denied("A published ranking cannot be changed"):
             act(**here.by)
     with denied("cannot be deleted: it has been public"):
-        actions.delete_ranking(ranking=ranking, **here.by)
+        actions.WORKFLOW.delete(item=ranking, **here.by)
 
 
 def test_a_need_or_a_proposal_of_its_place_is_brought_once(here: Any, at: datetime) -> None:
@@ -127,18 +127,18 @@ def test_the_newest_published_ranking_of_a_place_names_its_winners(here: Any, at
         one.candidates.create(scores={"data": n}) for one, n in ((new, 2), (new, 1), (old, 1), (old, 1))
     )
     for may, one in (
-        (policies.can_withdraw_ranking, gone),
-        (policies.can_delete_ranking, draft),
-        (policies.can_change_ranking, draft),
+        (actions.WORKFLOW.can_withdraw, gone),
+        (actions.WORKFLOW.can_delete, draft),
+        (actions.WORKFLOW.can_change, draft),
     ):
         assert not may(here.far.coordination, one)
     with denied("Only the coordination"):
-        actions.publish_ranking(ranking=draft, actor=here.liaison, at=at)
-    gone = actions.withdraw_ranking(ranking=gone, reason="Errata.", **here.by)
+        actions.WORKFLOW.publish(item=draft, actor=here.liaison, at=at)
+    gone = actions.WORKFLOW.withdraw(item=gone, reason="Errata.", **here.by)
     source, urns = queries.findable_rankings(), [one.urn for one in every]
 
     assert last_fact(gone) == ("ranking-withdrawn", {"why": hash_text("Errata.")})
-    assert not any(may(here.coordination, gone) for may in (policies.can_withdraw_ranking, policies.can_change_ranking))
+    assert not any(may(here.coordination, gone) for may in (actions.WORKFLOW.can_withdraw, actions.WORKFLOW.can_change))
     assert [one.topic for one in queries.find_winners(place)] == [first]
     assert [(one.topic, one.is_tied) for one in queries.find_winners(place, old)] == [(one, True) for one in tied]
     assert (
@@ -152,5 +152,5 @@ def test_the_newest_published_ranking_of_a_place_names_its_winners(here: Any, at
         set(urns[:3]),
     )
     assert list(source.every()) == [one.urn for one in source.read(urns)] == urns[:2]
-    actions.delete_ranking(ranking=draft, **here.by)
+    actions.WORKFLOW.delete(item=draft, **here.by)
     assert place.rankings.count() == 3

@@ -53,12 +53,12 @@ def call_values(world: SimpleNamespace, at: datetime, **more: Any) -> dict[str, 
 def draft(world: SimpleNamespace, at: datetime, **more: Any) -> Consultation:
     """Write a call."""
     values = call_values(world, at, **more)
-    return actions.draft_consultation(jurisdiction=world.jurisdiction, values=values, actor=world.coordination, at=at)
+    return actions.WORKFLOW.draft(jurisdiction=world.jurisdiction, values=values, actor=world.coordination, at=at)
 
 
 def published(world: SimpleNamespace, at: datetime, **more: Any) -> Consultation:
     """Write a call and publish it."""
-    return actions.publish_consultation(consultation=draft(world, at, **more), actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=draft(world, at, **more), actor=world.coordination, at=at)
 
 
 def asking(world: SimpleNamespace, at: datetime, **more: Any) -> Consultation:
@@ -122,4 +122,4 @@ def stand_results(world: SimpleNamespace, at: datetime) -> None:
     made = ranking(world, at, {"Aire": (5, 2, 5)}, demand=2)
     (topic,) = priorities.bring_needs(ranking=made, needs=[world.call_need.public_id], **by)
     priorities.save_topic(ranking=made, topic=topic, title="Luz", scores=dict.fromkeys(Factor.values, (4, "Sí.")), **by)
-    world.ranking = priorities.publish_ranking(ranking=made, **by)
+    world.ranking = priorities.WORKFLOW.publish(item=made, **by)

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from functools import partial
 
-from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST
 
 from tequio.consultations import actions, forms, policies, queries
 from tequio.consultations.lists import CONSULTATIONS
@@ -20,14 +18,18 @@ from tequio.kit.days import write_day
 from tequio.kit.part import keep_used
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.web.forms import posted, question_long_period, showing_refusals
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.forms import posted, question_long_period
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages, link_to
 from tequio.web.ways import Link
 
 
 def find_call(request: Request, public_id: str) -> Consultation:
     """Return a call that this reader may see; 404 without any."""
     return get_object_or_404(queries.consultations_for(request.actor, request.jurisdiction), public_id=public_id)
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, find_call, lambda request, **_keys: CONSULTATIONS.link(request).url)
 
 
 @login_required
@@ -38,7 +40,7 @@ def draft_call(request: Request) -> HttpResponse:
     return answer_form(
         request,
         forms.CallForm(posted(request), jurisdiction=place),
-        partial(actions.draft_consultation, jurisdiction=place),
+        partial(actions.WORKFLOW.draft, jurisdiction=place),
         title=_("Call a consultation"),
         lede=_("It stays private until you publish it."),
         links=keep_used([Link(_("Write a questionnaire"), reverse("questionnaires:create", args=[place.slug]))]),
@@ -52,30 +54,10 @@ def draft_call(request: Request) -> HttpResponse:
 def change_call(request: Request, public_id: str) -> HttpResponse:
     """Change or correct a call."""
     call = find_call(request, public_id)
-    require(policies.can_keep_consultations(request.actor, request.jurisdiction))
+    require(actions.WORKFLOW.can_change(request.actor, call))
     form = forms.CallForm(posted(request), jurisdiction=request.jurisdiction, call=call)
-    save, title = partial(actions.change_consultation, consultation=call), _("Correct the consultation")
-    return answer_form(request, form, save, title=title, back=_lead_back(call), done=_("It was saved."), then=redirect)
-
-
-@login_required
-def delete_call(request: Request, public_id: str) -> HttpResponse:
-    """Delete a call that was never public, after asking."""
-    call = find_call(request, public_id)
-    require(policies.can_delete_consultation(request.actor, call))
-    delete = partial(actions.delete_consultation, consultation=call)
-    return ask_to_delete(request, delete, name=call, back=_lead_back(call), then=CONSULTATIONS.link(request).url)
-
-
-@login_required
-@require_POST
-def publish_call(request: Request, public_id: str) -> HttpResponse:
-    """Make a call public."""
-    call = find_call(request, public_id)
-    with showing_refusals(request):
-        actions.publish_consultation(consultation=call, actor=request.actor, at=now())
-        messages.success(request, _("The consultation is public now."))
-    return redirect(call)
+    save, title = partial(actions.WORKFLOW.change, item=call), _("Correct the consultation")
+    return answer_form(request, form, save, title=title, back=link_to(call), done=_("It was saved."), then=redirect)
 
 
 @login_required
@@ -93,7 +75,7 @@ def extend_call(request: Request, public_id: str) -> HttpResponse:
         title=title,
         lede=_("Its last day is %(day)s. Everybody will see both days, and your reason.") % {"day": day},
         button=title,
-        back=_lead_back(call),
+        back=link_to(call),
         done=_("The consultation was extended."),
     )
 
@@ -112,10 +94,6 @@ def close_call(request: Request, public_id: str) -> HttpResponse:
         lede=_("If you close it, nobody can take part from now on. Otherwise it closes by itself after its last day."),
         button=title,
         is_danger=True,
-        back=_lead_back(call),
+        back=link_to(call),
         done=_("The consultation was closed."),
     )
-
-
-def _lead_back(call: Consultation) -> Link:
-    return Link(call, call.get_absolute_url())

@@ -14,7 +14,7 @@ from django.views.decorators.http import require_safe
 from tequio.consultations import lists, policies, queries
 from tequio.consultations.models import Consultation
 from tequio.consultations.queries import process
-from tequio.consultations.views.calls import find_call
+from tequio.consultations.views.calls import PAGES, find_call
 from tequio.consultations.vocab import Mechanism, Stage
 from tequio.contributions.models import thread_url
 from tequio.kit.cache import cached_each
@@ -58,6 +58,8 @@ def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
         bars=_draw_needs(call.results, told.get("turnout"))[:_ON_PAGE],
         waiting=waiting[:_ON_PAGE],
         more_waiting=len(waiting[_ON_PAGE:]),
+        is_ahead=told["stage"] in (Stage.DRAFT, Stage.COMING, Stage.OPEN),
+        buttons=PAGES.offer(request, call),
         may_keep=policies.can_keep_consultations(request.actor, request.jurisdiction),
         may_extend=policies.can_extend_consultation(request.actor, call),
         may_close=policies.can_close_consultation(request.actor, call, at),
@@ -123,7 +125,7 @@ def _tell_call(call: Consultation, at: datetime) -> dict[str, Any]:
         return told
     (turnout,), sums = queries.count_turnouts([call]), queries.read_public_sums(call)
     return told | {
-        "turnout": turnout if stage != Stage.COMING else None,
+        "turnout": turnout if stage not in (Stage.COMING, Stage.WITHDRAWN) else None,
         "channels": lists.say_channels(turnout),
         "balance": sums.balance if sums else None,
         "mark": record.about(call.urn),
@@ -137,7 +139,7 @@ def _tell_ways(call: Consultation, at: datetime) -> dict[str, Any]:
         "version": asked.version_in_force(survey) if survey and is_asking else None,
         "takes": process.say_call_effort(call) if is_asking else "",
         "process": process.describe_process(call, call.jurisdiction.day_of(at)),
-        "talk_url": thread_url(call.jurisdiction, call.urn) if call.is_public else "",
+        "talk_url": thread_url(call.jurisdiction, call.urn) if call.stands else "",
     }
 
 

@@ -12,7 +12,7 @@ from django.db import connection
 from django.test.utils import CaptureQueriesContext
 from lxml import html
 
-from tequio.consultations.priorities.actions import publish_ranking
+from tequio.consultations.priorities.actions import WORKFLOW
 from tequio.consultations.tests import worlds as consultations
 from tequio.jobs.worker import drain
 from tequio.kit import clock
@@ -66,7 +66,7 @@ def test_the_winner_opens_a_pilot_and_another_topic_needs_a_public_reason():
     water, air = ranking.candidates.all()
     with pytest.raises(Refused, match="opciones disponibles"):
         pilots.open_pilot(world, AT, topic=water)
-    publish_ranking(ranking=ranking, **by(world.coordination))
+    WORKFLOW.publish(item=ranking, **by(world.coordination))
     for other in (air, None):
         with pytest.raises(Refused, match="primer lugar"):
             pilots.open_pilot(world, AT, topic=other, why=" ")

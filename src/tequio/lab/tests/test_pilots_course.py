@@ -7,7 +7,7 @@ from functools import partial
 
 import pytest
 
-from tequio.consultations.priorities.actions import publish_ranking
+from tequio.consultations.priorities.actions import WORKFLOW
 from tequio.consultations.tests.worlds import ranking
 from tequio.kit import clock
 from tequio.lab.maps.models import Map
@@ -127,7 +127,7 @@ def test_one_with_results_gets_one_evaluation_and_a_withdrawn_one_gets_nothing(w
 def test_only_the_winner_of_a_public_ranking_needs_no_reason(world, at):
     ranked, pilot = ranking(world, at, {"Aire": (2, 2, 2), "Agua": (5, 5, 5)}), world.pilot
     assert (list(pilot.offer_rows("topic")), slots.lead_from_ranking(ranked, world.coordination)) == ([], [])
-    ranked = publish_ranking(ranking=ranked, **world.by)
+    ranked = WORKFLOW.publish(item=ranked, **world.by)
     water, air = ranked.candidates.order_by("title")
     assert [len(slots.lead_from_ranking(ranked, one)) for one in (world.coordination, world.liaison)] == [1, 0]
     maps = [place_work(world, Map, **more) for more in ({}, {"state": "draft"}, {"jurisdiction": world.elsewhere})]
