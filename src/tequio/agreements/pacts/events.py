@@ -19,7 +19,7 @@ def _show_in(where: str, *fields: str) -> tuple[Shown, ...]:
     return (Shown(where, is_listed=True, says={"jurisdiction": tenant}, text=Text(says={one: one for one in fields})),)
 
 
-_PACT = _show_in("pacts", *PACT_FIELDS, *PACT_LINKS, "parties", "promises")
+_PACT = _show_in("pacts", *PACT_FIELDS, *PACT_LINKS, "parties", "promises", "amends", "motive")
 
 
 class PactPrepared(Trace):
@@ -98,6 +98,18 @@ class PactEnded(Fact):
     shown = _PACT
 
     is_early: bool
+    text: str
+
+
+class PactAmended(Fact):
+    """The terms of an agreement gave way to those of an `addendum` that the same parties signed."""
+
+    name = "agreements.pact-amended"
+    topic = Topic.PROMISES
+    sentence = _("%(actor)s noted that an amending agreement changed a data agreement.")
+    shown = _PACT
+
+    addendum: str
     text: str
 
 

@@ -98,6 +98,23 @@ class PactForm(ValuesForm):
         _offer_rows(self.fields["meeting"], reading.meetings_to_cite(place), lambda one: f"{one.on:%m/%Y} · {one}")
 
 
+class AddendumForm(ValuesForm):
+    """Why an agreement is amended, and its words and term from then on."""
+
+    motive = forms.CharField(
+        label=_("Why it is amended"),
+        help_text=_("It is written in the amending agreement, and is public once that is in force."),
+        max_length=LONGEST_NOTE,
+        widget=_LINES,
+    )
+    title, purpose, ends_on = (PactForm.base_fields[name] for name in ("title", "purpose", "ends_on"))
+
+    def __init__(self, data: Any, *, pact: Pact) -> None:
+        super().__init__(
+            data, initial=_read_initial(pact, self.base_fields) | ({"motive": ""} if pact.is_public else {})
+        )
+
+
 class PartyForm(ValuesForm):
     """Who signs for a party, and how."""
 
@@ -144,6 +161,8 @@ class PartyForm(ValuesForm):
         _offer_rows(self.fields["office"], offices.select_related("institution"), lambda one: one.full_title)
         if part and (named := part.institution.current if part.institution else part.organisation):
             self.initial["who"] = named.public_id
+        if pact.amends_id:
+            del self.fields["who"]
 
 
 class PromiseForm(ValuesForm):

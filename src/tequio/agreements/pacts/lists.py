@@ -97,6 +97,8 @@ PACTS = PublicList(
         Column("meeting", _("Presentation meeting (urn)"), str | None, partial(read_urn, "meeting"), where=API),
         Column("template", _("Its template (urn)"), str, partial(read_urn, "template"), where=API),
         Column("instrument", _("Its signature sheet (urn)"), str, partial(read_urn, "instrument"), where=API),
+        Column("amends", _("Data agreement that it amends (urn)"), str | None, partial(read_urn, "amends"), where=DATA),
+        Column("motive", _("Why it is amended"), str | None, lambda one: one.motive or None, where=DATA),
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("number", "title", "parties__name", "parties__promises__title"),

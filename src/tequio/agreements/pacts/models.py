@@ -57,7 +57,7 @@ class Pact(models.Model):
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="pacts")
-    # 001/2023: given when it first goes to signature, and never given again.
+    # 001/2023: given when it first goes to signature, and never given again. Its addenda: 001/2023-M1.
     number = models.CharField(max_length=12, blank=True)
     title = models.CharField(max_length=LONGEST_LINE)
     purpose = models.TextField()
@@ -73,6 +73,9 @@ class Pact(models.Model):
     ended_on = models.DateField(null=True, blank=True)
     # Why it came back from signature, or ended early.
     reason = models.TextField(blank=True)
+    # Of an addendum (convenio modificatorio), which restates all terms: the one whose place it takes, and why.
+    amends = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="addenda")
+    motive = models.TextField(blank=True)
 
     class Meta:
         ordering = ["-pk"]
@@ -91,7 +94,18 @@ class Pact(models.Model):
     @property
     def heading(self) -> str:
         """What it is called by its number."""
+        if self.amends_id:
+            return (
+                _("Amending agreement %(number)s") % {"number": self.number}
+                if self.number
+                else _("Proposed amending agreement")
+            )
         return _("Data agreement %(number)s") % {"number": self.number} if self.number else _("Proposed data agreement")
+
+    @property
+    def addenda_prefix(self) -> str:
+        """How the numbers of all addenda to its first agreement begin."""
+        return f"{self.number.partition('-')[0]}-M"
 
     @property
     def link(self) -> Link:
@@ -181,12 +195,19 @@ class PromisedDataset(models.Model):
     dataset = models.ForeignKey(Dataset, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     # The last day in time of which its party was last reminded.
     reminded_of = models.DateField(null=True, blank=True)
+    # In an addendum: the public id of the promise as it was first made.
+    continues = models.CharField(max_length=10, blank=True)
 
     class Meta:
         ordering = ["pk"]
 
     def __str__(self) -> str:
         return self.title
+
+    @property
+    def origin(self) -> str:
+        """What names the same promise through all addenda."""
+        return self.continues or self.public_id
 
     @property
     def licence_name(self) -> str:

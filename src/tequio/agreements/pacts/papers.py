@@ -10,6 +10,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.agreements.pacts.models import Pact, PactTemplate
+from tequio.agreements.pacts.queries.reading import list_changes, read_amended
 from tequio.agreements.pacts.vocab import DATASETS
 from tequio.formalities.correspondence.queries import fill_placeholders, find_placeholders
 from tequio.kit.days import spell_day, write_digits
@@ -57,7 +58,11 @@ def write_pact_pdf(pact: Pact, text: str, today: date) -> bytes:
             address=settings.BASE_URL + pact.get_absolute_url() if pact.template else "",
             blocks=(
                 *(adhesion if pact.commitment else ()),
-                *_fill_clauses(text, _word_pact(pact, today), rows),
+                *(
+                    _word_addendum(pact, today, rows)
+                    if pact.amends_id
+                    else _fill_clauses(text, _word_pact(pact, today), rows)
+                ),
                 signers,
             ),
         )
@@ -98,6 +103,39 @@ def _word_pact(pact: Pact, today: date) -> dict[str, str]:
         "fecha": spell_day(today),
         "numero": pact.number or _BLANK,
     }
+
+
+def _word_addendum(pact: Pact, today: date, rows: Sequence[tuple[str, ...]]) -> Iterator[Block]:
+    before, values = read_amended(pact), _word_pact(pact, today)
+    told = {
+        "name": before,
+        "day": spell_day(before.signed_on or today),
+        "sha256": before.instrument.sha256 if before.instrument else "",
+        "parties": values["partes"],
+        "last": values["vigencia"],
+        "motive": pact.motive,
+    }
+    yield Paragraph(_("This amending agreement is entered into by: %(parties)s.") % told)
+    yield Heading(_("Background and declarations"))
+    yield Paragraph(_("It amends “%(name)s”, in force since %(day)s, whose PDF has the SHA-256 %(sha256)s.") % told)
+    yield Paragraph(_("The parties amend it for this reason: %(motive)s") % told)
+    yield from map(Paragraph, values["declaraciones"].splitlines())
+    yield Heading(_("First. What changes"))
+    yield Table(
+        (_("What changes"), _("What held before"), _("What is agreed now")),
+        tuple(list_changes(before, pact, today)),
+        (1, 2, 2),
+    )
+    yield Heading(_("Second. The datasets that are promised from now on"))
+    yield from _fill_clauses(f"{{{DATASETS}}}", {}, rows)
+    yield Heading(_("Third. All else stands"))
+    yield Paragraph(
+        _(
+            "The other declarations and clauses stand as they were signed, without novation. These changes hold from "
+            "the last signature until %(last)s."
+        )
+        % told
+    )
 
 
 def _fill_clauses(text: str, values: Mapping[str, str], rows: Sequence[tuple[str, ...]]) -> Iterator[Block]:

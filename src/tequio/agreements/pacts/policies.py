@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements.pacts.models import Pact, PactTemplate, PromisedDataset
+from tequio.agreements.pacts.queries.reading import find_proposed_addendum
 from tequio.agreements.pacts.vocab import PactState
 from tequio.catalogue.queries.datasets import find_publisher
 from tequio.formalities.signing.queries import list_lines
@@ -38,6 +39,29 @@ def can_change_pact(actor: Actor, pact: Pact) -> Decision:
     return can_keep_pacts(actor, pact.jurisdiction_id)
 
 
+def can_choose_parties(actor: Actor, pact: Pact) -> Decision:
+    """Add a party or take one out: not in an addendum."""
+    allowed = can_change_pact(actor, pact)
+    return no(_("The same parties sign an amending agreement.")) if allowed and pact.amends_id else allowed
+
+
+def can_amend_pact(actor: Actor, pact: Pact) -> Decision:
+    """Begin an addendum to one that is in force: one at a time."""
+    if pact.state != PactState.IN_FORCE:
+        return no(_("This data agreement is not in force."))
+    allowed = can_keep_pacts(actor, pact.jurisdiction_id)
+    if allowed and find_proposed_addendum(pact):
+        return no(_("An amending agreement is under way already: go on with that one."))
+    return allowed
+
+
+def can_give_way(actor: Actor, addendum: Pact) -> Decision:
+    """Let the amended agreement give way: once its addendum is in force."""
+    if not (addendum.amends and addendum.state == PactState.IN_FORCE and addendum.amends.state != PactState.AMENDED):
+        return no(_("This data agreement is not in force."))
+    return can_keep_pacts(actor, addendum.jurisdiction_id)
+
+
 def can_delete_pact(actor: Actor, pact: Pact) -> Decision:
     """Delete one that nobody was asked to sign."""
     if pact.number:
@@ -65,6 +89,12 @@ def can_enact_pact(actor: Actor, pact: Pact) -> Decision:
         if pact.is_public:
             return can_recall_pact(actor, pact)
         return no(_("Every party must sign it. If one will not, withdraw it from signature."))
+    if allowed and (before := pact.amends) and (paper := pact.instrument):
+        days = [
+            one.signed_on or pact.jurisdiction.day_of(one.settled_at or paper.frozen_at) for one in list_lines(paper)
+        ]
+        if before.reason or max(days) > before.ends_on:  # one that ran out since the last signature is still amended
+            return no(_("The agreement that it amends is no longer in force: propose a new one instead."))
     return allowed
 
 

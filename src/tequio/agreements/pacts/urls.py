@@ -23,6 +23,7 @@ urlpatterns = [
     *addresses_of(PACTS),
     path("<slug:jurisdiction>/convenios/nuevo/", proposing.write_pact, name="propose_pact"),
     re_path(rf"{_ONE}/corregir/$", proposing.write_pact, name="change_pact"),
+    re_path(rf"{_ONE}/modificar/$", proposing.amend_pact, name="amend_pact"),
     re_path(rf"{_ONE}/eliminar/$", proposing.delete_pact, name="delete_pact"),
     re_path(rf"{_PART}/agregar/$", proposing.write_part, name="add_part"),
     re_path(rf"{_PART}/{_KEY}/$", proposing.write_part, name="change_part"),

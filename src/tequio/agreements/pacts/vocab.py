@@ -14,6 +14,7 @@ class PactState(models.TextChoices):
     SIGNING = "signing", pgettext_lazy("data agreement", "In signature")
     IN_FORCE = "in-force", pgettext_lazy("data agreement", "In force")
     ENDED = "ended", pgettext_lazy("data agreement", "Ended")
+    AMENDED = "amended", pgettext_lazy("data agreement", "Amended")
 
 
 class OpenFormat(models.TextChoices):

@@ -57,7 +57,9 @@ KINDS = (
     make_kind(
         "pacts",
         _("Data agreements"),
-        lambda _day: PactParty.objects.exclude(pact__state=PactState.ENDED).select_related("pact__jurisdiction"),
+        lambda _day: PactParty.objects.exclude(pact__state__in=(PactState.ENDED, PactState.AMENDED)).select_related(
+            "pact__jurisdiction"
+        ),
         note=_SIGNED,
     ),
     make_kind("practice-calls", _("Calls for practices"), read_unruled_calls),

@@ -4,11 +4,19 @@ from tequio.agreements.pacts.actions.course import (
     enact_pact,
     end_pact,
     expire_pact,
+    give_way,
     link_promise,
     recall_pact,
     remind_party,
     send_pact,
     suspend_pact,
 )
-from tequio.agreements.pacts.actions.proposing import delete_pact, remove_part, save_pact, save_party, save_promise
+from tequio.agreements.pacts.actions.proposing import (
+    delete_pact,
+    remove_part,
+    save_addendum,
+    save_pact,
+    save_party,
+    save_promise,
+)
 from tequio.agreements.pacts.actions.wording import approve_template, delete_template, word_template

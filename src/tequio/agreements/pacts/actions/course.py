@@ -36,10 +36,13 @@ def send_pact(*, pact: Pact, actor: Actor, at: datetime) -> Pact:
     pact = lock_pact(pact.pk)
     require(policies.can_change_pact(actor, pact))
     place, today = pact.jurisdiction, pact.jurisdiction.day_of(at)
-    pact.template = reading.find_approved(place)
+    pact.template = pact.amends.template if pact.amends else reading.find_approved(place)
     if (lacks := reading.list_lacks(pact, today)) or pact.template is None:
         raise Refused(None, " ".join(one.text for one in lacks))
-    if not pact.number:
+    if not pact.number and pact.amends:
+        prefix = pact.amends.addenda_prefix
+        pact.number = f"{prefix}{place.pacts.filter(number__startswith=prefix).count() + 1}"
+    elif not pact.number:
         lock_numbers(place)
         given = place.pacts.filter(number__endswith=f"/{today.year}").count()
         pact.number = f"{given + 1:03}/{today.year}"
@@ -80,6 +83,8 @@ def recall_pact(*, pact: Pact, reason: str, actor: Actor, at: datetime) -> Pact:
 @transaction.atomic
 def enact_pact(*, pact: Pact, actor: Actor, at: datetime) -> Pact:
     """Publish an agreement that every party signed, with its sheet: it is in force since the last signature."""
+    if pact.amends_id:
+        lock_pact(pact.amends_id)
     pact = lock_pact(pact.pk)
     require(policies.can_enact_pact(actor, pact))
     paper = reload_row(Instrument.objects, pact.instrument_id or 0)
@@ -89,8 +94,32 @@ def enact_pact(*, pact: Pact, actor: Actor, at: datetime) -> Pact:
     pact.instrument = signing.publish_instrument(instrument=paper, actor=actor, at=at)
     pact.state, pact.signed_on = PactState.IN_FORCE, max(days)
     pact.save()
+    if pact.amends_id:
+        _carry_deliveries(pact)
     record(events.PactEnacted(**_cite_pact(pact), sha256=paper.sha256), actor=actor, at=at)
+    if pact.amends_id:
+        give_way(addendum=pact, actor=actor, at=at)
     return pact
+
+
+def _carry_deliveries(addendum: Pact) -> None:
+    """What was delivered, or reminded of, is not asked for again."""
+    held = {one.origin: one for one in reading.read_amended(addendum).promises.all()}
+    for one in addendum.promises.all():
+        if before := held.get(one.continues):
+            one.dataset = before.dataset
+            one.reminded_of = before.reminded_of if before.party.name == one.party.name else None
+            one.save()
+
+
+@transaction.atomic
+def give_way(*, addendum: Pact, actor: Actor, at: datetime) -> None:
+    """Let nothing more be owed under the agreement that an addendum amends. Only putting that in force calls this."""
+    pact = lock_pact(addendum.amends_id or 0)
+    require(policies.can_give_way(actor, lock_pact(addendum.pk)))
+    pact.state, pact.ended_on = PactState.AMENDED, None
+    pact.save()
+    record(events.PactAmended(**_cite_pact(pact), addendum=addendum.urn), actor=actor, at=at)
 
 
 @transaction.atomic

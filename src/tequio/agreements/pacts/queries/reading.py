@@ -13,8 +13,9 @@ from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
-from tequio.agreements.pacts.models import Pact, PactParty, PactTemplate
+from tequio.agreements.pacts.models import Pact, PactParty, PactTemplate, PromisedDataset
 from tequio.agreements.pacts.queries.owing import promised_datasets
+from tequio.agreements.pacts.vocab import PactState
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.datasets import published_datasets
 from tequio.evidence.vocab import EvidenceKind
@@ -22,6 +23,7 @@ from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Licence
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import State as GatheringState
 from tequio.kit.actor import Actor
+from tequio.kit.days import spell_day, write_digits
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, Request, institution_and_merged
@@ -43,6 +45,7 @@ def pacts() -> QuerySet[Pact]:
         "meeting__jurisdiction",
         "template__jurisdiction",
         "instrument__jurisdiction",
+        "amends__jurisdiction",
     )
     return found.defer("template__text").prefetch_related(
         Prefetch("parties", parties), Prefetch("promises", promised_datasets())
@@ -87,6 +90,8 @@ def read_ready_text() -> str:
 
 def list_lacks(pact: Pact, today: date) -> list[Link]:
     """Say what keeps an agreement from going to signature, each with the page that mends it, if that is another."""
+    if pact.amends_id:
+        return _list_addendum_lacks(pact, today)
     place, parties, promises, met = pact.jurisdiction, pact.parties.all(), pact.promises.all(), pact.meeting
     templates = reverse("agreements:pact_templates", args=[place.slug])
     change = reverse("agreements:change_pact", args=[place.slug, pact.public_id])
@@ -111,6 +116,78 @@ def list_lacks(pact: Pact, today: date) -> list[Link]:
         ),
     )
     return [Link(what, url) for is_met, what, url in asked if not is_met]
+
+
+def _list_addendum_lacks(pact: Pact, today: date) -> list[Link]:
+    before, promises = read_amended(pact), pact.promises.all()
+    asked = (
+        (
+            before.state == PactState.IN_FORCE and today <= before.ends_on,
+            _("The agreement that it amends is no longer in force: propose a new one instead."),
+        ),
+        (list_changes(before, pact, today), _("It changes nothing yet: change its term, its object or a dataset.")),
+        (pact.ends_on >= today, _("Its term is over: give it a later last day.")),
+        (
+            not any(one.is_inherited for one in pact.parties.all()),
+            _("A party no longer exists: correct it and save, so that its successor signs."),
+        ),
+        (promises, _("Add at least one promised dataset.")),
+        (
+            all(is_in_term(one, today, before) for one in promises),
+            _("Each first delivery must fall between today and the end of the term."),
+        ),
+    )
+    return [Link(what, "") for is_met, what in asked if not is_met]
+
+
+def is_in_term(promise: PromisedDataset, today: date, before: Pact | None) -> bool:
+    """Tell whether a first delivery lies in its term. It may have passed, if an addendum keeps it as it was."""
+    kept = [one.first_due_on for one in before.promises.all() if one.origin == promise.continues] if before else []
+    return promise.first_due_on <= promise.pact.ends_on and (
+        today <= promise.first_due_on or promise.first_due_on in kept
+    )
+
+
+def read_amended(addendum: Pact) -> Pact:
+    """Return, whole, the agreement that an addendum changes."""
+    return pacts().get(pk=addendum.amends_id or 0)
+
+
+def find_newest(pact: Pact) -> Pact | None:
+    """Return the last addendum that was signed, of an agreement that has some."""
+    return public_pacts().filter(jurisdiction=pact.jurisdiction_id, number__startswith=pact.addenda_prefix).first()
+
+
+def find_proposed_addendum(pact: Pact) -> Pact | None:
+    """Return the addendum to an agreement that is being written or signed."""
+    return pact.addenda.filter(state__in=(PactState.PROPOSED, PactState.SIGNING)).select_related("jurisdiction").first()
+
+
+def list_changes(before: Pact, after: Pact, today: date) -> list[tuple[str, str, str]]:
+    """Return each term that differs between an agreement and an addendum: what it is, what held, and what holds."""
+    rows = [
+        (_("Title"), before.title, after.title),
+        (_("Its object"), before.purpose, after.purpose),
+        (_("Last day of its term"), spell_day(before.ends_on), spell_day(after.ends_on)),
+    ]
+    rows += [(_("Party to it"), a.name, b.name) for a, b in zip(before.parties.all(), after.parties.all(), strict=True)]
+    held, holds = ({one.origin: one for one in pact.promises.all()} for pact in (before, after))
+    for key in held | holds:
+        old, new = held.get(key), holds.get(key)
+        said = [
+            _describe_terms(old) if old else _("It was not promised."),
+            _describe_terms(new) if new else _("It is no longer promised."),
+        ]
+        if said[0] != said[1] and old and not old.dataset_id and old.first_due_on < (after.signed_on or today):
+            said[0] += " " + _("It was overdue, and had not been delivered.")
+        rows.append((_("Promised dataset"), said[0], said[1]))
+    return [one for one in rows if one[1] != one[2]]
+
+
+def _describe_terms(one: PromisedDataset) -> str:
+    terms = (one.title, one.party.name, one.get_frequency_display(), one.get_format_display(), one.licence_name)
+    first = _("First delivery")
+    return f"{' · '.join(terms)}. {first}: {write_digits(one.first_due_on)}."
 
 
 def commitments_to_join(place: Jurisdiction) -> QuerySet[Commitment]:

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.agreements.pacts.events import PACT_FIELDS, PACT_LINKS, TEMPLATE_FIELDS
 from tequio.agreements.pacts.models import Pact, PactTemplate
 from tequio.agreements.pacts.queries.reading import approved_templates, public_pacts
+from tequio.agreements.pacts.vocab import PactState
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.queries.citing import Citation
 from tequio.formalities.signing.models import Instrument
@@ -39,6 +40,8 @@ def describe_parts(name: str, pact: Pact) -> list[dict[str, str]]:
 def write_pact_text(pact: Pact) -> tuple[str, str]:
     """Return the public text of an agreement as canonical JSON, and its SHA-256 in hex: what its facts cite."""
     told = _describe_fields(pact, PACT_FIELDS) | {name: read_urn(name, pact) for name in PACT_LINKS}
+    if pact.amends:
+        told |= {"amends": pact.amends.urn, "motive": pact.motive}
     return encode_document(told | {name: describe_parts(name, pact) for name in ("parties", "promises")})
 
 
@@ -75,7 +78,7 @@ def resolve_pacts(urns: Iterable[str]) -> dict[str, Resolved]:
 
 def cite_pacts(dataset: Dataset) -> list[Citation]:
     """Return the agreements that promised a dataset."""
-    found = _bare_pacts().filter(promises__dataset=dataset)
+    found = _bare_pacts().filter(promises__dataset=dataset).exclude(state=PactState.AMENDED)
     return [Citation(_("Promised in a data agreement"), str(one), one.get_absolute_url()) for one in found]
 
 

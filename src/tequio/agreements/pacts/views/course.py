@@ -31,6 +31,7 @@ from tequio.web.ways import Way, links_of
 
 _VERBS = (
     Way(_("Change its object and dates"), "agreements:change_pact", policies.can_change_pact),
+    Way(_("Propose an amending agreement"), "agreements:amend_pact", policies.can_amend_pact),
     Way(_("Hand it in as evidence"), "agreements:offer_pact", policies.can_offer_pact),
     Way(_("Withdraw it from signature"), "agreements:recall_pact", policies.can_recall_pact),
     Way(_("End the data agreement"), "agreements:end_pact", policies.can_end_pact),
@@ -54,17 +55,32 @@ def show_pact(request: Request, public_id: str) -> HttpResponse:
         verbs=links_of(_VERBS, request, pact),
         mark=record.about(pact.urn) if pact.is_public else None,
         **_advise_keeper(request, pact),
+        **_compare_terms(pact),
     )
+
+
+def _compare_terms(pact: Pact) -> dict[str, Any]:
+    """Say what an addendum changed; and of an agreement that was amended, what holds now instead."""
+    today = pact.jurisdiction.day_of(now())
+    newest = reading.find_newest(pact) if pact.state == PactState.AMENDED else None
+    return {
+        "changes": reading.list_changes(reading.read_amended(pact), pact, today) if pact.amends_id else (),
+        "newest": newest,
+        "changes_since": reading.list_changes(pact, newest, today) if newest else (),
+        "compared": [_("What changes"), _("What held before"), _("What is agreed now")],
+    }
 
 
 def _advise_keeper(request: Request, pact: Pact) -> dict[str, Any]:
     """Say what the coordination can do next, and what stands in its way."""
     actor, place = request.actor, request.jurisdiction
-    if pact.state == PactState.ENDED or not policies.can_keep_pacts(actor, place):
+    if pact.state in (PactState.ENDED, PactState.AMENDED) or not policies.can_keep_pacts(actor, place):
         return {}
     may_change, today = policies.can_change_pact(actor, pact), place.day_of(now())
     return {
         "may_change": may_change,
+        "may_choose": policies.can_choose_parties(actor, pact),
+        "proposed": reading.find_proposed_addendum(pact) if pact.is_public else None,
         "may_enact": policies.can_enact_pact(actor, pact),
         "lacks": reading.list_lacks(pact, today) if may_change else (),
         "unreached": owing.Reach(place, today).list_unreached(pact),

@@ -12,11 +12,11 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements.pacts import actions, forms, policies
 from tequio.agreements.pacts.lists import PACTS
-from tequio.agreements.pacts.models import Pact
-from tequio.agreements.pacts.queries.reading import find_pact
+from tequio.agreements.pacts.models import Pact, PromisedDataset
+from tequio.agreements.pacts.queries.reading import find_pact, find_proposed_addendum
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.web.forms import posted
+from tequio.web.forms import RefusableForm, posted
 from tequio.web.views.forms import answer_form, ask_to_delete
 
 # By the word of their addresses: the rows, their form, their action and its title.
@@ -31,6 +31,8 @@ def write_pact(request: Request, public_id: str = "") -> HttpResponse:
     """Propose an agreement, or change the proposal."""
     place, pact = request.jurisdiction, _find_proposal(request, public_id) if public_id else None
     require(policies.can_keep_pacts(request.actor, place))
+    if pact and pact.amends_id:
+        return _write_addendum(request, pact, _("Change its object and dates"))
     return answer_form(
         request,
         forms.PactForm(posted(request), place=place, pact=pact),
@@ -43,16 +45,41 @@ def write_pact(request: Request, public_id: str = "") -> HttpResponse:
 
 
 @login_required
+def amend_pact(request: Request, public_id: str) -> HttpResponse:
+    """Begin an addendum. Whoever comes back to this form goes on with the one that was begun."""
+    pact = find_pact(request, public_id)
+    require(policies.can_keep_pacts(request.actor, request.jurisdiction))
+    begun = find_proposed_addendum(pact)
+    require(policies.can_change_pact(request.actor, begun) if begun else policies.can_amend_pact(request.actor, pact))
+    return _write_addendum(request, begun or pact, _("Propose an amending agreement"))
+
+
+def _write_addendum(request: Request, pact: Pact, title: Any) -> HttpResponse:
+    return answer_form(
+        request,
+        forms.AddendumForm(posted(request), pact=pact),
+        partial(actions.save_addendum, pact=pact),
+        title=title,
+        lede=_("Next you can add, change or take out datasets. Nothing changes until the same parties sign it."),
+        back=pact.link,
+        done=_("The draft was saved."),
+        then=redirect,
+    )
+
+
+@login_required
 def write_part(request: Request, public_id: str, kind: str, key: str = "") -> HttpResponse:
     """Add or change a party, or a promised dataset."""
     pact, (rows, form, save, title) = _find_proposal(request, public_id), _PARTS[kind]
+    if kind == "partes" and not key:
+        require(policies.can_choose_parties(request.actor, pact))
     about = {"pact": pact, "part": get_object_or_404(getattr(pact, rows), public_id=key) if key else None}
     return answer_form(
         request,
         form(posted(request), **about),
         partial(save, **about),
         title=title,
-        lede=pact,
+        lede=about["part"] if key and pact.amends_id else pact,
         back=pact.link,
         done=_("The draft was saved."),
     )
@@ -63,9 +90,25 @@ def remove_part(request: Request, public_id: str, kind: str, key: str) -> HttpRe
     """Take a party or a promise out, after asking."""
     pact = _find_proposal(request, public_id)
     part = get_object_or_404(getattr(pact, _PARTS[kind][0]), public_id=key)
+    if kind == "partes":
+        require(policies.can_choose_parties(request.actor, pact))
+    elif part.continues:
+        return _ask_to_drop(request, pact, part)
     goes = [one for one in pact.promises.all() if one.party == part]
     return ask_to_delete(
         request, partial(actions.remove_part, part=part), name=part, goes=goes, back=pact.link, then=pact.link.url
+    )
+
+
+def _ask_to_drop(request: Request, pact: Pact, promise: PromisedDataset) -> HttpResponse:
+    return answer_form(
+        request,
+        RefusableForm(posted(request)),
+        partial(actions.remove_part, part=promise),
+        title=_("Stop promising “%(name)s”?") % {"name": promise},
+        lede=_("It is owed until the amending agreement is in force, which will say that it was taken out."),
+        button=_("Remove"),
+        back=pact.link,
     )
 
 

@@ -12,6 +12,7 @@ from django.utils.translation import gettext as _
 
 from tequio.agreements.pacts.models import PactParty
 from tequio.agreements.pacts.queries.owing import judge_promise, promised_datasets
+from tequio.agreements.pacts.vocab import PactState
 from tequio.catalogue.queries.datasets import of_institution, published_datasets
 from tequio.catalogue.queries.places import PART_CODE
 from tequio.catalogue.vocab import Standing
@@ -234,12 +235,13 @@ def _tell_promised(scope: Scope, body: Institution) -> Iterator[Told]:
     days = read_days(scope)
     own = PactParty.answered_by(institution_and_merged(body.pk), "party__")
     found = promised_datasets().filter(own, pact__signed_on__lte=days.last, pact__ends_on__gte=days.first)
+    over = {PactState.AMENDED.value: str(PactState.AMENDED.label)}
     judged = (judge_promise(one, scope.today) for one in found.select_related("pact").order_by("pact_id", "pk"))
     rows = [
         (
             one.promise.title,
             str(one.promise.pact),
-            str(one.delivery.label) if one.delivery else _("Its agreement is over"),
+            str(one.delivery.label) if one.delivery else over.get(one.promise.pact.state, _("Its agreement is over")),
         )
         for one in judged
     ]

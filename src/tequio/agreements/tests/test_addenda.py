@@ -1,0 +1,185 @@
+"""A data agreement in force…"""
+
+from __future__ import annotations
+
+from datetime import datetime, timedelta
+from pathlib import Path
+from types import SimpleNamespace
+from typing import Any
+
+import pytest
+from django.core import mail
+from django.core.cache import cache
+from django.test import Client
+
+from tequio.agreements.pacts import actions, tasks
+from tequio.agreements.pacts.models import Pact, PactParty
+from tequio.agreements.pacts.queries import owing, reading
+from tequio.agreements.tests import worlds_pacts as worlds
+from tequio.agreements.tests.test_pacts import get, is_cited, judge
+from tequio.config.api import root
+from tequio.formalities.signing.queries import read_pdf
+from tequio.jobs.worker import drain
+from tequio.kit import clock
+from tequio.kit.actor import SYSTEM
+from tequio.kit.policy import Denied, Refused
+from tequio.people.tests import worlds as places
+from tequio.record import keeper
+from tequio.replay.monitor import Asked, watch
+from tequio.replay.papers import read_letters, strip_letters
+
+DAY, MOTIVE = timedelta(days=1), "Cambió el sistema de boletos."
+pytestmark = [pytest.mark.django_db, pytest.mark.slow]
+
+
+def amend(world: SimpleNamespace, pact: Pact, at: datetime, **changed: Any) -> Pact:
+    values = {name: getattr(pact, name) for name in ("title", "purpose", "ends_on")} | {"motive": MOTIVE} | changed
+    return reread(actions.save_addendum(pact=pact, values=values, actor=world.coordination, at=at))
+
+
+def enact(world: SimpleNamespace, addendum: Pact, at: datetime) -> Pact:
+    return reread(actions.enact_pact(pact=worlds.sign(world, addendum, at), actor=world.coordination, at=at))
+
+
+def reread(pact: Pact) -> Pact:
+    return reading.pacts().get(pk=pact.pk)
+
+
+@pytest.mark.postgres
+def test_changes_by_an_addendum_and_both_pages_say_what_held_before(world: SimpleNamespace, at: datetime) -> None:
+    pact, later, client = worlds.enact(world, at), at + 40 * DAY, Client()
+    page, typed = pact.get_absolute_url(), {"title": pact.title, "purpose": pact.purpose, "ends_on": "2025-01-31"}
+    with clock.frozen(later):
+        client.force_login(world.coordination.user)
+        assert [f"{page}modificar/" in get(page, who).text for who in (world.coordination, world.liaison)] == [
+            True,
+            False,
+        ]
+        for motive in ("Cambio el sistema.", MOTIVE):
+            address = client.post(f"{page}modificar/", typed | {"motive": motive})["Location"]
+        draft = reread(pact.addenda.get())
+        promise = draft.promises.get()
+        terms = worlds.terms(draft, later, party=promise.party_id)
+        assert client.post(f"{address}conjuntos/{promise.public_id}/", terms).status_code == 302
+        assert (get(address).status_code, judge(pact, later)[0]) == (404, "missing")
+        assert address in get(page, world.coordination).text
+        worlds.sign(world, draft, later)
+
+        client.post(f"{address}en-vigor/")
+
+        said = ("11 de junio de 2024", "31 de enero de 2025", "12/07/2023", "21/08/2023", "Estaba atrasado")
+        for one, other in ((page, address), (address, page)):
+            assert [words for words in (*said, other) if words not in get(one).text] == []
+    pact, addendum = reread(pact), reread(draft)
+    assert (pact.state, addendum.state, addendum.number) == ("amended", "in-force", "001/2023-M1")
+    assert (is_cited(pact), is_cited(addendum)) == (True, True)
+    assert [one.due for one in owing.list_pact_duties(world.liaison, later)] == [(later + 30 * DAY).date()]
+    assert addendum.instrument
+    letters = read_letters(read_pdf(addendum.instrument.pdf))
+    assert [one for one in (*said, MOTIVE, "Convenio 001/2023") if strip_letters(one) not in letters] == []
+
+
+def test_keeps_what_was_delivered_and_its_past_days_through_two_addenda(
+    world: SimpleNamespace, at: datetime, dataset: Any, printed: Any
+) -> None:
+    first, later = worlds.enact(world, at), at + 40 * DAY
+    by: dict[str, Any] = {"actor": world.coordination, "at": later}
+    draft = amend(world, first, later)
+    with pytest.raises(Refused, match="no cambia nada"):
+        actions.send_pact(pact=draft, **by)
+    actions.save_promise(pact=draft, part=draft.promises.get(), values=worlds.terms(draft, at, format="json"), **by)
+    with pytest.raises(Refused, match="primera entrega"):
+        actions.save_promise(pact=draft, values=worlds.terms(draft, at, title="Talleres"), **by)
+    actions.save_promise(pact=draft, values=worlds.terms(draft, later, title="Talleres"), **by)
+    actions.link_promise(promise=first.promises.get(), dataset=dataset, **by)
+    draft = amend(world, enact(world, draft, later), later)
+    actions.remove_part(part=draft.promises.get(title="Talleres"), **by)
+
+    last = enact(world, draft, later)
+
+    assert (last.number, last.promises.get().dataset, judge(last, later)[0]) == ("001/2023-M2", dataset, "kept")
+    assert "Ya no se promete" in get(last.get_absolute_url()).text
+    shown = get(first.get_absolute_url()).text
+    assert (last.get_absolute_url() in shown, "JSON · CC" in shown, "Talleres" in shown) == (True, True, False)
+
+
+def test_is_amended_by_the_same_parties_or_their_successors(
+    world: SimpleNamespace, at: datetime, by: dict[str, Any], printed: Any
+) -> None:
+    pact, heir = worlds.enact(world, at), world.institutions.participation
+    PactParty.objects.filter(pk=pact.parties.all()[1].pk).update(heir=heir, heir_of=world.institutions.culture)
+    draft = amend(world, pact, at)
+    own, other = draft.parties.all()
+    values = {"who": world.institutions.monitoring, "signatory": "Dirección"}
+
+    assert (other.name, other.office) == (heir.name, None)
+    assert actions.save_party(pact=draft, part=own, values=values, **by).name == pact.parties.all()[0].name
+    for refused in (
+        lambda: actions.save_party(pact=draft, values=values, **by),
+        lambda: actions.remove_part(part=own, **by),
+        lambda: amend(world, pact, at),
+    ):
+        with pytest.raises(Denied):
+            refused()
+    assert "partes/agregar" not in get(draft.get_absolute_url(), world.coordination).text
+
+
+@pytest.mark.parametrize(("signed", "is_ended", "counts"), [(365, False, True), (366, False, False), (1, True, False)])
+def test_is_amended_only_by_what_is_signed_while_it_holds(
+    world: SimpleNamespace, at: datetime, printed: Any, signed: int, is_ended: bool, counts: bool
+) -> None:
+    pact, chief, later = worlds.enact(world, at), world.coordination, at + 370 * DAY
+    sent = actions.send_pact(pact=amend(world, pact, at, ends_on=(at + 700 * DAY).date()), actor=chief, at=at)
+    worlds.sign_sent(world, sent, at + signed * DAY)
+    if is_ended:
+        actions.end_pact(pact=pact, reason="Cerró.", actor=chief, at=at)
+    actions.expire_pact(pact=pact, actor=SYSTEM, at=later)
+
+    if counts:
+        actions.enact_pact(pact=sent, actor=chief, at=later)
+    else:
+        with pytest.raises(Denied, match="ya no está vigente"):
+            actions.enact_pact(pact=sent, actor=chief, at=later)
+
+    assert reread(pact).state == ("amended" if counts else "ended")
+
+
+def test_reminds_an_ally_of_the_new_day_only(world: SimpleNamespace, at: datetime, group: Any, printed: Any) -> None:
+    draft = amend(world, worlds.enact(world, at, group), at)
+    moved = worlds.terms(draft, at + 28 * DAY)
+    actions.save_promise(pact=draft, part=draft.promises.get(), values=moved, actor=world.coordination, at=at)
+    enact(world, draft, at)
+    sent = []
+
+    for days in (29, 57):
+        with clock.frozen(at + days * DAY):
+            tasks.remind_allies.call()
+            drain()
+        sent.append(sum(one.to == [group.contact_email] for one in mail.outbox))
+
+    assert sent == [0, 1]
+
+
+@pytest.mark.django_db(transaction=True)
+def test_gives_the_monitor_no_ground_until_its_addendum_is_reworded(
+    live_server: Any, settings: Any, tmp_path: Path, monkeypatch: Any, at: datetime
+) -> None:
+    def look(state: str) -> str:
+        cache.clear()
+        asked = Asked(pages=0, files=100, per_minute=1_000_000, rest=lambda _seconds: None)
+        found = watch(live_server.url, tmp_path / state, asked, edition="", now=clock.now).findings
+        return " ".join(str(one.values) for one in found if one.verdict == "SAYS OTHERWISE")
+
+    monkeypatch.setattr(root.throttle, "most", 1_000_000)
+    settings.BASE_URL, settings.LOG_ORIGIN = live_server.url, "log.example/bitacora"
+    settings.LOG_ROOT, settings.KEYS_ROOT = tmp_path / "log", tmp_path / "keys"
+    with clock.frozen(at):
+        made = places.nuevo_leon(at)
+        worlds.approve(made, at)
+        addendum = enact(made, amend(made, worlds.enact(made, at), at, title="Datos de los museos"), at)
+        keeper.settle(at=at)
+        assert look("honest") == ""
+
+        Pact.objects.filter(pk=addendum.pk).update(motive="Otro.")
+
+        assert addendum.public_id in look("changed")
