@@ -16,7 +16,9 @@ from tequio.diagnostics.models import Recipient, Recommendation
 from tequio.formalities.correspondence import actions as letters
 from tequio.formalities.correspondence.forms import RoutingForm
 from tequio.formalities.correspondence.models import Letter
+from tequio.formalities.correspondence.policies import can_keep_letter
 from tequio.formalities.signing.actions import note_unsigned
+from tequio.formalities.tests.worlds_letters import registered
 from tequio.gatherings.models import Gathering
 from tequio.kit.policy import Denied, Refused
 from tequio.outreach.inbox.models import Message
@@ -47,7 +49,7 @@ def test_a_late_letter_is_turned_again_by_the_coordination_and_stays_late(standi
 
     assert due(standing.coordination) == []
     leave_to(heir, standing.institutions.culture)
-    assert (due(standing.coordination), due(heir), due(standing.foreign)) == ([TODAY], [], [])
+    assert (due(standing.coordination), due(heir), due(standing.foreign)) == ([TODAY], [TODAY], [])
     with pytest.raises(Refused):
         letters.route_letter(values=turned | {"office": reread(old).office}, **by)
 
@@ -56,6 +58,28 @@ def test_a_late_letter_is_turned_again_by_the_coordination_and_stays_late(standi
 
     assert (new.post, new.on, new.instruction) == (heir.office.full_title, later.date(), "Contestar.")
     assert (due(standing.coordination), due(heir)) == ([], [TODAY])
+
+
+@pytest.mark.postgres
+def test_the_successor_reads_and_owes_its_letters_and_so_does_the_next(standing: Any, heir: Any) -> None:
+    turned = {"office": standing.liaison.office, "on": TODAY, "due_on": TODAY, "instruction": "Contestar."}
+    sent = standing.oficio_private
+    routing = letters.route_letter(letter=sent, values=turned, actor=standing.coordination, at=AT)
+    kept, client = registered(standing, AT, by=standing.liaison, number="SC/77"), Client()
+    client.force_login(heir.user)
+    assert [client.get(one.get_absolute_url()).status_code for one in (sent, kept)] == [404, 404]
+
+    leave_to(heir, standing.institutions.culture)
+
+    assert all(one in client.get(sent.get_absolute_url()).text for one in ("Contestar.", "Pasó a una sucesora"))
+    assert "SC/77" in client.get(reverse("formalities:register", args=["nl"])).text
+    assert [bool(can_keep_letter(heir, reread(one))) for one in (sent, kept)] == [False, True]
+    last = standing.other_liaison
+    leave_to(last, heir.office.institution)
+    assert f"{sent.urn}:see-{routing.public_id}" in owed_by(last, AT)
+    letters.settle_routing(routing=routing, outcome="Se contestó.", actor=last, at=AT)
+    assert not [uid for uid in owed_by(last, AT) if uid.startswith(sent.urn)]
+    assert can_keep_letter(last, reread(kept))
 
 
 @pytest.mark.postgres
@@ -88,9 +112,10 @@ def test_the_review_tells_beforehand(standing: Any, client: Client) -> None:
 
     text = client.get(reverse("succession:review", args=[made.jurisdiction.slug, made.public_id])).text
 
-    told = text.partition("Lo que no se traspasa automáticamente")[2]
-    assert "Oficios que se le turnaron (1)" in told
-    things = (standing.oficio, standing.instrument, standing.diagnosis_asking, seat.jury.call)
+    passed, _title, told = text.partition("Lo que no se traspasa automáticamente")
+    assert "Oficios que se le turnaron (1)" in passed
+    assert standing.oficio.get_absolute_url() in passed
+    things = (standing.instrument, standing.diagnosis_asking, seat.jury.call)
     assert [one for one in things if one.get_absolute_url() not in told] == []
 
 

@@ -36,6 +36,13 @@ class LetterDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a letter.")
 
 
+class LettersPassed(Trace):
+    """A successor keeps some letters of an institution that ended, or owes what was referred to it."""
+
+    name = "formalities.letters-passed"
+    sentence = _("%(actor)s passed the letters of an institution to its successor.")
+
+
 class StationeryKept(Trace):
     """A unit that gives folios, or a template, was saved or removed."""
 

@@ -87,6 +87,8 @@ class Letter(models.Model):
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="letters")
     office = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # The successor that keeps it since that institution ended.
+    heir = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     direction = models.CharField(max_length=3, choices=Direction.choices, default=Direction.IN)
     state = models.CharField(max_length=6, choices=LetterState.choices, default=LetterState.FILED)
     number = models.CharField(_("number"), max_length=LONGEST_NUMBER, blank=True)
@@ -192,6 +194,8 @@ class Routing(Note):
     letter = models.ForeignKey(Letter, on_delete=models.PROTECT, related_name="routings")
     post = models.CharField(max_length=LONGEST_SUBJECT)
     office = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # The successor whose offices read the letter, and owe what waits, since the institution of that office ended.
+    heir = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     # Private, like what was done.
     instruction = models.TextField(blank=True)
     due_on = models.DateField(null=True, blank=True)

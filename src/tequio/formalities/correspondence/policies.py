@@ -26,9 +26,9 @@ def can_keep_templates(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
 
 
 def can_keep_letter(actor: Actor, letter: Letter) -> Decision:
-    """Look after a letter: the institution that wrote it down, the coordination and the facilitation."""
+    """Look after a letter: the institution that wrote it down or its heir, the coordination and the facilitation."""
     is_own = isinstance(actor, Officer) and letter.office and letter.office.institution_id == actor.institution_id
-    if is_own or queries.files_for_place(actor, letter.jurisdiction_id):
+    if is_own or queries.inherits(actor, letter) or queries.files_for_place(actor, letter.jurisdiction_id):
         return YES
     return no(_("Only the institution that holds this letter and the coordination can do that."))
 
@@ -48,7 +48,7 @@ def can_route_letter(actor: Actor, letter: Letter) -> Decision:
 
 def can_settle_routing(actor: Actor, routing: Routing) -> Decision:
     """Say that it was seen to: whoever it was turned to, and whoever keeps it."""
-    if isinstance(actor, Officer) and actor.office.pk == routing.office_id:
+    if (isinstance(actor, Officer) and actor.office.pk == routing.office_id) or queries.inherits(actor, routing):
         return YES
     return can_keep_letter(actor, routing.letter)
 

@@ -32,6 +32,7 @@ from tequio.formalities.tests.worlds_letters import registered
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
+from tequio.people.queries import Bequest
 from tequio.people.tests.rows import DAY, HOUR, clone, put, reread
 from tests.refusals import denied, refused
 
@@ -85,6 +86,7 @@ def test_a_letter_is_read_by_its_institution_the_filing_office_and_whom_it_was_r
         "file": file,
     }
     for letter in (put(w.letter, is_public=False), clone(w.letter, unit=w.unit, state="draft")):
+        things["bequest"] = Bequest(w.institutions.culture, w.institutions.participation, "", TODAY)
         deny_all(actions, w.far.coordination, letter=letter, template=queries.list_templates(w.place)[0], **things)
 
 

@@ -12,9 +12,6 @@ from django.utils.translation import gettext as _
 from tequio.consultations.selection.queries import committees
 from tequio.diagnostics.models import Diagnosis, Recipient
 from tequio.diagnostics.vocab import DiagnosisState
-from tequio.formalities.correspondence.models import Letter
-from tequio.formalities.correspondence.queries import waiting_routings
-from tequio.formalities.correspondence.vocab import LetterState
 from tequio.formalities.signing.models import Instrument
 from tequio.formalities.signing.queries import waiting_lines
 from tequio.outreach.inbox.queries import all_messages
@@ -58,21 +55,6 @@ def _sum_up(title: str, way_out: str, rows: QuerySet[Any], place: int, way: str 
 def _find_papers(own: QuerySet[Institution], place: int, day: date) -> list[Remainder]:
     held = HeldItem.objects.filter(state=Clearance.WAITING, period__ends_on__gte=day, period__is_cancelled=False)
     return [
-        _sum_up(
-            _("Letters referred to it"),
-            _(
-                "They go on the coordination's to-do list with their deadline, to be referred to whoever is now "
-                "responsible."
-            ),
-            Letter.objects.filter(routings__in=waiting_routings().filter(office__institution__in=own)),
-            place,
-        ),
-        _sum_up(
-            _("Letters that it did not issue"),
-            _("Nobody else uses its folios. The coordination can read these drafts, and delete them."),
-            Letter.objects.filter(unit__institution__in=own, state=LetterState.DRAFT),
-            place,
-        ),
         _sum_up(
             _("Documents that wait for its signature"),
             _("Nobody signs for it. They go on the coordination's to-do list, to note whether it signed."),

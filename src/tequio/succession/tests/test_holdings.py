@@ -10,6 +10,7 @@ from unittest.mock import patch
 import pytest
 
 from tequio.contributions.tests.worlds import ask as put_question
+from tequio.formalities.correspondence.queries import waiting_routings
 from tequio.formalities.tests.checks import AT, TODAY, each, holds, saved, unless, what_if
 from tequio.forum.tests.worlds_bodies import coalition
 from tequio.forum.tests.worlds_floor import opened
@@ -188,15 +189,8 @@ def test_what_stays_behind_is_counted_while_it_waits(w):
         {"institution": w.old},
         {"office": clone(w.all.liaison.office, institution=w.old)},
     )
-    routing, signature = remains.waiting_routings().earliest("pk"), remains.waiting_lines().first()
-    counts(
-        routing,
-        desk,
-        (routing, {"seen_on": TODAY}),
-        (routing.letter, {"jurisdiction": w.all.foreign.office.institution.jurisdiction}),
-    )
+    signature = remains.waiting_lines().first()
     counts(signature, desk, (signature, {"state": "declined"}))
-    counts(reread(w.all.oficio_unit), own, (reread(w.all.oficio_draft), {"state": "filed"}))
     counts(message := reread(w.all.inbox_message), desk, (message, {"fate": "answered"}))
     item = put(first(remains.HeldItem), state="waiting", jurisdiction=w.all.jurisdiction)
     period = put(item.period, starts_on=EVE, ends_on=TODAY)
@@ -270,3 +264,18 @@ def test_only_a_public_commitment_that_names_it_is_told_and_no_draft_of_another_
     named[lab], w.old.jurisdiction_id = False, 0
     holds(*find(), is_public=False, title=lab.title)
     holds(*what_if(find, lab, state="draft"), is_public=False, url="")
+
+
+@pytest.mark.slow
+def test_a_letter_is_owed_while_it_waits_and_then_lies_in_the_file(w):
+    routing = put(waiting_routings().earliest("pk"), office=clone(w.all.liaison.office, institution=w.old))
+    waits, lies = finder(w, "referred-letters"), finder(w, "letters")
+    unless(waits, routing, seen_on=TODAY, heir=w.other)
+    assert (lies(), len(what_if(lies, routing, seen_on=TODAY))) == ([], 1)
+    put(routing.letter, office=routing.office)
+    draft = put(reread(w.all.oficio_draft), office=routing.office)
+    pass_on(w, "letters")
+    saved(draft, heir=w.heir, state="draft")
+    assert (reread(routing.letter).heir, reread(routing).heir) == (w.heir, None)
+    pass_on(w, "referred-letters")
+    saved(routing, heir=w.heir, office=routing.office)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -10,7 +10,7 @@ from zoneinfo import ZoneInfo
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.formalities.correspondence import events, policies
+from tequio.formalities.correspondence import events, policies, queries
 from tequio.formalities.correspondence.actions._keeping import _lock_letter, _state_change, _take_words
 from tequio.formalities.correspondence.models import Letter, Routing, Stamp
 from tequio.formalities.correspondence.vocab import LONGEST_LINE, LONGEST_NOTE, LONGEST_SUBJECT
@@ -19,6 +19,8 @@ from tequio.kit.articles import fill_sentence
 from tequio.kit.days import write_day
 from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
+from tequio.people.policies import can_manage_institutions
+from tequio.people.queries import Bequest, institution_and_merged
 from tequio.record.actions import audit
 
 
@@ -85,6 +87,19 @@ def settle_routing(*, routing: Routing, outcome: str, actor: Actor, at: datetime
     routing.save(update_fields=["outcome", "seen_on"])
     audit(events.LetterKept(tenant=letter.jurisdiction.urn, subject=letter.urn, what="seen-to"), actor=actor, at=at)
     return routing
+
+
+@transaction.atomic
+def pass_on_letters(
+    *, letters: Iterable[int] = (), routings: Iterable[int] = (), bequest: Bequest, actor: Actor, at: datetime
+) -> None:
+    """Give a successor some letters and routings of an institution that ended, by their keys. No word changes."""
+    place = bequest.ended.jurisdiction
+    require(can_manage_institutions(actor, place))
+    own = queries.match_holder(institution_and_merged(bequest.ended.pk))
+    for model, keys in ((Letter, letters), (Routing, routings)):
+        model.objects.filter(own, pk__in=keys).update(heir=bequest.successor)
+    audit(events.LettersPassed(tenant=place.urn, subject=bequest.ended.urn, after=bequest.cited), actor=actor, at=at)
 
 
 def _take_moment(letter: Letter, values: Mapping[str, Any], at: datetime) -> dict[str, Any]:

@@ -14,7 +14,7 @@ from tequio.formalities.correspondence.words import cut_private
 from tequio.formalities.signing.models import Instrument
 from tequio.kit.actor import Actor, System
 from tequio.kit.text import matches_search
-from tequio.people.models import Jurisdiction
+from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import Officer
 from tequio.people.vocab import COORDINATION, FACILITATION
 from tequio.record import queries as record
@@ -29,19 +29,36 @@ def files_for_place(actor: Actor, place_id: int) -> bool:
     return isinstance(actor, System)
 
 
+def match_holder(institutions: QuerySet[Institution]) -> Q:
+    """Return the condition for the letters, or the routings, that are some institutions' own or were passed to them."""
+    return Q(heir=None, office__institution__in=institutions) | Q(heir__in=institutions)
+
+
+def inherits(actor: Actor, thing: Letter | Routing) -> bool:
+    """Tell whether a letter, or a routing, was passed to the institution of an actor."""
+    if not (isinstance(actor, Officer) and thing.heir_id):
+        return False
+    return thing.heir_id == actor.institution_id or bool(thing.heir and thing.heir.current_id == actor.institution_id)
+
+
+def _passed_to(officer: Officer) -> Q:
+    return Q(heir=officer.institution_id) | Q(heir__merged_into=officer.institution_id)
+
+
 def _kept_by(actor: Actor) -> Q:
     if not isinstance(actor, Officer):
         return Q(pk__isnull=not isinstance(actor, System))
     if files_for_place(actor, actor.jurisdiction_id):
         return Q(jurisdiction=actor.jurisdiction_id)
-    return Q(office__institution=actor.institution_id)
+    return Q(office__institution=actor.institution_id) | _passed_to(actor)
 
 
 def _in_hands_of(actor: Actor) -> Q:
     """The letters that an actor reads whole: those that it keeps, and those that were rightly turned to its office."""
     if not isinstance(actor, Officer):
         return _kept_by(actor)
-    return _kept_by(actor) | Q(pk__in=Routing.objects.filter(office=actor.office, correction=None).values("letter"))
+    turned = Routing.objects.filter(Q(office=actor.office) | _passed_to(actor), correction=None)
+    return _kept_by(actor) | Q(pk__in=turned.values("letter"))
 
 
 def letters_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Letter]:
@@ -105,8 +122,8 @@ def waiting_routings() -> QuerySet[Routing]:
 
 
 def routings_on_desk(officer: Officer) -> QuerySet[Routing]:
-    """Return what waits for an office; for the filing office, also what waited for an institution that ended."""
-    mine = Q(office=officer.office)
+    """Return what waits for an office; for an heir and the filing office, also what an ended institution left."""
+    mine = Q(office=officer.office) | _passed_to(officer)
     if files_for_place(officer, officer.jurisdiction_id):
         mine |= Q(letter__jurisdiction=officer.jurisdiction_id, office__institution__ended_on__isnull=False)
     return waiting_routings().filter(mine).select_related("letter__jurisdiction")

@@ -83,10 +83,13 @@ def _tell_beside(request: Request, letter: Any) -> dict[str, Any]:
 
 
 def _tell_waiting(request: Request, letter: Letter) -> dict[str, Any]:
-    waiting = queries.waiting_routings().filter(letter=letter).select_related("letter__office", "office__institution")
+    waiting = (
+        queries.waiting_routings().filter(letter=letter).select_related("letter__office", "office__institution", "heir")
+    )
     return {
         "settles": [one for one in waiting if policies.can_settle_routing(request.actor, one)],
         "stranded": [one for one in waiting if one.is_stranded],
+        "inherited": [one for one in waiting if one.heir],
     }
 
 
