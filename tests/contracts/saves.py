@@ -23,9 +23,6 @@ from tequio.forum import actions as forum
 from tequio.forum.floor import actions as floor
 from tequio.forum.joining import actions as joining
 from tequio.forum.sessions import actions as sessions
-from tequio.gatherings import actions as gatherings
-from tequio.gatherings.models import Gathering
-from tequio.gatherings.tables import actions as working_tables
 from tequio.lab.actions import change_work
 from tequio.notices import actions as notices
 from tequio.outreach.actions import WORKFLOW
@@ -46,6 +43,7 @@ from tequio.tracking.evaluations import actions as evaluations
 from tequio.training.actions import save_cycle
 from tequio.training.certificates import actions as certificates
 from tequio.training.library.actions import save_material
+from tests.contracts.saves_gatherings import SAVES_OF_GATHERINGS
 from tests.standing import AT
 
 Save = Callable[[SimpleNamespace, dict[str, Any]], object]
@@ -62,26 +60,6 @@ def _change_institution(world: SimpleNamespace, by: dict[str, Any]) -> object:
     held = Institution.objects.get(pk=world.institutions.culture.pk)
     same = {name: getattr(held, name) for name in ("short_name", "sector", "branch", "is_obliged", "aliases")}
     return people.change_institution(institution=held, name="Secretaría de las Artes ", **same, **by)
-
-
-def _report_gathering(world: SimpleNamespace, by: dict[str, Any]) -> object:
-    held = Gathering.objects.get(pk=world.gathering.pk)
-    return gatherings.report_gathering(
-        gathering=held,
-        summary="Se revisó\r\ntodo. ",
-        attendance=[{"sector": "government", "women": 5, "men": 3}, {"sector": "media"}],
-        moments=[*held.moments.values("title", "text"), {"title": "", "text": ""}],
-        lessons=list(held.lessons.values("pk", "kind", "text", "addressee")),
-        revision=held.revision,
-        reason=f"Otra razón: {by['at']}",
-        **by,
-    )
-
-
-def _change_gathering(world: SimpleNamespace, by: dict[str, Any]) -> object:
-    held = Gathering.objects.get(pk=world.gathering.pk)
-    values, reason = {"title": " Otro título "}, f"Otra razón: {by['at']}"
-    return gatherings.change_gathering(gathering=held, values=values, revision=held.revision, reason=reason, **by)
 
 
 def _change_pledge(world: SimpleNamespace, by: dict[str, Any]) -> object:
@@ -213,9 +191,8 @@ SAVES: dict[tuple[str, str], Save] = {
     ("tracking.evaluation-scored", "copy_scores"): lambda world, by: evaluations.copy_scores(
         evaluation=world.evaluation_open, sector="citizens", name="Vecinas ", scores={1: (3, "")}, **by
     ),
-    # Gatherings, pledges, plans and commitments that everybody reads.
-    ("gatherings.gathering-corrected", "change_gathering"): _change_gathering,
-    ("gatherings.gathering-corrected", "report_gathering"): _report_gathering,
+    **SAVES_OF_GATHERINGS,
+    # Pledges, plans and commitments that everybody reads.
     ("training.cycle-corrected", "save_cycle"): lambda world, by: save_cycle(
         jurisdiction=world.jurisdiction,
         cycle=world.cycle,
@@ -227,12 +204,6 @@ SAVES: dict[tuple[str, str], Save] = {
         material=world.material,
         values={"title": "Otro ", "reason": str(by["at"])},
         **by,
-    ),
-    ("gatherings.table-corrected", "change_table"): lambda world, by: working_tables.change_table(
-        table=world.work_table, values={"theme": " Agua  limpia"}, revision=0, reason=f"Otra razón: {by['at']}", **by
-    ),
-    ("gatherings.recommendation-assigned", "assign_recommendation"): lambda world, by: gatherings.assign_recommendation(
-        lesson=world.lesson, owner=world.institutions.participation, due_on=AT.date(), **by
     ),
     ("training.certificate-corrected", "correct_certificate"): lambda world, by: certificates.correct_certificate(
         certificate=world.attestation, name=" Otro  Nombre ", **by

@@ -165,6 +165,24 @@ class LessonAdded(Fact):
     text: str
 
 
+class LessonCorrected(Fact):
+    """A lesson, or what was done about it, says something else; its words and the reason by SHA-256."""
+
+    name = "gatherings.lesson-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected a lesson, or what was done about it.")
+    shown = (
+        Shown("lessons", key=_LESSON, says={"kind": "kind"}, cites={"text": "text"}, when="text"),
+        Shown("lessons", key=_LESSON, cites={"outcome": "outcome"}, when="outcome"),
+    )
+
+    lesson: str
+    kind: str
+    text: str  # empty for one of a report, which cites its words
+    outcome: str
+    why: str
+
+
 class RecommendationAssigned(Fact):
     """Somebody has to see to a recommendation, by a day."""
 

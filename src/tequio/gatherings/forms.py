@@ -23,6 +23,7 @@ from tequio.gatherings.vocab import (
     MINUTE,
     MOMENTS,
     MOST_PEOPLE,
+    PLACE_NEEDED,
     REPORT_NAMES,
     Kind,
     LessonKind,
@@ -31,7 +32,7 @@ from tequio.gatherings.vocab import (
 from tequio.kit.clock import now
 from tequio.kit.when import when
 from tequio.people.models import Institution, Jurisdiction
-from tequio.web.fields import NumberField, WhenField, list_box
+from tequio.web.fields import DayInput, NumberField, WhenField, list_box
 from tequio.web.forms import RefusableForm, ValuesForm, add_blank_rows, reason_field
 
 Row = TypeVar("Row", bound=Model)
@@ -53,7 +54,7 @@ class GatheringForm(RefusableForm):
         choices=[("", _("According to the venue and the link")), *Presence.choices],
         required=False,
     )
-    venue = forms.CharField(label=_("Place"), max_length=LONGEST_LINE, required=False)
+    venue = forms.CharField(label=_("Place"), max_length=LONGEST_LINE, required=False, help_text=PLACE_NEEDED)
     url = forms.URLField(label=_("Link to take part remotely"), assume_scheme="https", max_length=500, required=False)
     region = forms.CharField(
         label=_("Region"), max_length=LONGEST_TITLE, required=False, help_text=_("If it is the meeting of a region.")
@@ -84,6 +85,8 @@ class GatheringForm(RefusableForm):
             }
         super().__init__(*args, **kwargs)
         self.gathering = gathering
+        for name in ("venue", "url"):
+            self.fields[name].is_needed = True  # type: ignore[attr-defined]
         field = self.fields["convener"]
         assert isinstance(field, forms.ModelChoiceField)  # noqa: S101 - declared above
         field.queryset = Institution.objects.listed().filter(jurisdiction=jurisdiction).order_by("name")
@@ -228,14 +231,31 @@ class LessonForm(ValuesForm):
         return said.on if said else None
 
 
+class LessonCorrectionForm(LessonForm):
+    """The words of a lesson, for whoever `may_reword` it, and what was done about it."""
+
+    outcome = forms.CharField(label=_("What was done"), widget=_LONG)
+    reason = reason_field()
+
+    def __init__(self, data: Any, *, lesson: Lesson, may_reword: bool) -> None:
+        super().__init__(data, initial=vars(lesson) | {"said_on": when(lesson.said_on, "day"), "reason": ""})
+        asked = [*(LessonForm.base_fields if may_reword else ()), *(["outcome"] if lesson.settled_on else []), "reason"]
+        self.fields = {name: self.fields[name] for name in asked}
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What was written, and why."""
+        return {"values": self.cleaned_data, "reason": self.cleaned_data["reason"]}
+
+
 class AssignForm(RefusableForm):
     """Who has to see to a recommendation, and by when."""
 
     owner = forms.ModelChoiceField(Institution.objects.none(), label=_("Who has to see to it"))
-    due_on = forms.DateField(label=_("By when"), required=False, widget=forms.DateInput(attrs={"type": "date"}))
+    due_on = forms.DateField(label=_("By when"), required=False, widget=DayInput())
 
     def __init__(self, *args: Any, lesson: Lesson, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
+        super().__init__(*args, **{"initial": {"owner": lesson.owner_id, "due_on": lesson.due_on}} | kwargs)
         field = self.fields["owner"]
         assert isinstance(field, forms.ModelChoiceField)  # noqa: S101 - declared above
         field.queryset = (

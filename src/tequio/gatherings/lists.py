@@ -63,9 +63,10 @@ def _precision(lesson: Lesson) -> str:
 
 def _source_cells(lesson: Lesson) -> list[Any]:
     met = lesson.gathering
+    mended = [_("It was corrected: %(why)s") % {"why": lesson.reason}] if lesson.reason else []
     if met is None:
-        return [lesson.source, day(lesson.said_on)]
-    return [Link(met.title, met.get_absolute_url()), period(lesson.said_on, met.precision)]
+        return [lesson.source, day(lesson.said_on), *mended]
+    return [Link(met.title, met.get_absolute_url()), period(lesson.said_on, met.precision), *mended]
 
 
 def _fate_cells(lesson: Lesson) -> list[Any]:
@@ -110,6 +111,7 @@ LESSONS = PublicList(
         Column("fate", pgettext_lazy("task", "What became of it"), cell=_fate_cells, where=PAGE),
         Column("precision", _("How exact the day is: day, month or year"), Code, _precision, where=DATA),
         HEIR,
+        Column("reason", _("Why it was last corrected"), where=DATA),
     ),
     searched=("text", "addressee", "gathering__title", "source"),
     search_word="q",
@@ -120,6 +122,7 @@ LESSONS = PublicList(
     verbs=(
         Way(_("Assign it"), "gatherings:assign", _may_assign),
         Way(_("Say what was done"), "gatherings:settle", policies.can_settle_recommendation),
+        Way(_("Correct the lesson"), "gatherings:correct_lesson", policies.can_correct_lesson),
     ),
     programs=ForPrograms(
         "lesson",

@@ -132,6 +132,12 @@ class Gathering(Inheritable):
         return not self.is_reported and month.end_of(self.on, self.precision) >= self.jurisdiction.day_of(at)
 
     @property
+    def has_place(self) -> bool:
+        """Whether it says where it is, as an announcement must for the way in which people take part."""
+        needed = {Presence.IN_PERSON: [self.venue], Presence.REMOTE: [self.url], Presence.BOTH: [self.venue, self.url]}
+        return all(needed[self.how_to_attend]) if self.how_to_attend else False
+
+    @property
     def history(self) -> list[dict[str, Any]]:
         """Its `changes` with their days as dates, the newest first."""
         return [
@@ -239,6 +245,8 @@ class Lesson(Inheritable):
     due_on = models.DateField(_("due"), null=True, blank=True)
     settled_on = models.DateField(null=True, blank=True)
     outcome = models.TextField(_("what was done"), blank=True)
+    # Why its words, or what was done, were last corrected: public.
+    reason = models.TextField(blank=True)
 
     objects = LessonQuerySet.as_manager()
 

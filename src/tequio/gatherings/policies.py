@@ -78,6 +78,22 @@ def can_settle_recommendation(actor: Actor, lesson: Lesson) -> Decision:
     """Report what was done: the institution that was asked, or coordination."""
     if lesson.owner_id is None or lesson.settled_on is not None:
         return no(_("This is not waiting to be dealt with."))
+    return _can_answer_for(actor, lesson)
+
+
+def can_reword_lesson(actor: Actor, lesson: Lesson) -> Decision:
+    """Correct what a lesson says, unless a report said it: that is corrected as a whole."""
+    if lesson.gathering_id:
+        return no(_("Correct it in the report of its event."))
+    return can_manage_gatherings(actor, lesson.jurisdiction_id)
+
+
+def can_correct_lesson(actor: Actor, lesson: Lesson) -> Decision:
+    """Correct something of it: its words, or what was done, as whoever could report that."""
+    return _can_answer_for(actor, lesson) if lesson.settled_on else can_reword_lesson(actor, lesson)
+
+
+def _can_answer_for(actor: Actor, lesson: Lesson) -> Decision:
     if isinstance(actor, Officer) and lesson.owner and actor.institution_id == lesson.answerer.current_id:
         return YES
     return can_manage_gatherings(actor, lesson.jurisdiction_id)

@@ -34,6 +34,7 @@ urlpatterns = [
     re_path(rf"{_ONE}/cancelar/$", gatherings.cancel, name="cancel"),
     re_path(rf"{_ONE}/restablecer/$", gatherings.restore, name="restore"),
     path("<slug:jurisdiction>/aprendizajes/nuevo/", lessons.add_lesson, name="add_lesson"),
+    re_path(rf"{_LESSON}/corregir/$", lessons.correct_lesson, name="correct_lesson"),
     re_path(rf"{_LESSON}/encargar/$", lessons.assign, name="assign"),
     re_path(rf"{_LESSON}/atender/$", lessons.settle, name="settle"),
     *registration.urlpatterns,

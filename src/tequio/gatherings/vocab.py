@@ -77,3 +77,4 @@ MOMENTS = (
 LONGEST_TITLE, LONGEST_LINE = 250, 500
 MOST_PEOPLE = 100_000
 FOR_SERVANTS = _("Its page will say so. It can then be published during an electoral period.")
+PLACE_NEEDED = _("To announce it, give the place, the link or both, according to how people take part.")

@@ -112,6 +112,11 @@ def version_in_draft(questionnaire: Questionnaire) -> Version | None:
     return drafts.first()
 
 
+def is_begun(questionnaire: Questionnaire) -> bool:
+    """Tell whether somebody began to answer."""
+    return questionnaire.state != State.DRAFT and Response.objects.filter(version__questionnaire=questionnaire).exists()
+
+
 def list_published(question: Question) -> list[Question]:
     """Return a question as each published version asks it, the newest first."""
     versions = Version.objects.filter(questionnaire__versions=question.version_id, published_at__isnull=False)

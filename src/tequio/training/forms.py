@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import describe_move
-from tequio.gatherings.vocab import FOR_SERVANTS, LONGEST_LINE, LONGEST_TITLE, Presence
+from tequio.gatherings.vocab import FOR_SERVANTS, LONGEST_LINE, LONGEST_TITLE, PLACE_NEEDED, Presence
 from tequio.kit.clock import now
 from tequio.kit.when import when
 from tequio.people.models import Institution, Jurisdiction
@@ -78,7 +78,7 @@ class WorkshopForm(RefusableForm):
     )
     duration = NumberField(label=_("Duration in hours"), help_text=_("An hour and a half is 1.5."), signs="h")
     presence = forms.ChoiceField(label=_("How people take part"), choices=Presence.choices)
-    venue = ask_line(_("Place"), longest=LONGEST_LINE)
+    venue = ask_line(_("Place"), PLACE_NEEDED, LONGEST_LINE)
     accessibility = ask_line(
         _("Accessibility of the venue"), _("Ramps, sign language, captions, transport, care of children."), LONGEST_LINE
     )
@@ -104,6 +104,7 @@ class WorkshopForm(RefusableForm):
         super().__init__(data, **kwargs)
         self.gathering = gathering
         fields: Any = self.fields
+        fields["venue"].is_needed = fields["url"].is_needed = True
         stages = Stage.objects.filter(cycle__jurisdiction=place).select_related("cycle")
         fields["stage"].queryset = stages.order_by("-cycle__year", "cycle_id", "order")
         fields["stage"].label_from_instance = lambda one: f"{one.cycle}: {one.order}. {one}"

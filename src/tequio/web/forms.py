@@ -86,10 +86,10 @@ class RefusableForm(forms.Form):
     def ask_first(self, question: str, answer: Any) -> None:
         """From `clean`: keep the form until a box is ticked under what follows from it. Other words need a new tick."""
         name = f"sure_{hash_text(question)[:8]}"
-        self.fields[name] = forms.BooleanField(label=answer, required=False)
+        self.fields = {name: forms.BooleanField(label=answer, required=False), **self.fields}
         if not self.data.get(name):
             self.error_title = self.error_title if self.errors else _("Nothing was saved yet: confirm this first.")
-            self.add_error(name, question)
+            self.add_error(None, question)
 
     def showing_refusals(self) -> ShownRefusals:
         """Do the action of this form: what it refuses is shown here."""

@@ -8,5 +8,5 @@ from tequio.gatherings.actions.gatherings import (
     draft_gathering,
     restore_gathering,
 )
-from tequio.gatherings.actions.lessons import add_lesson, assign_recommendation, settle_recommendation
+from tequio.gatherings.actions.lessons import add_lesson, assign_recommendation, correct_lesson, settle_recommendation
 from tequio.gatherings.actions.reports import report_gathering

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from datetime import timedelta
 from typing import Any
 
 from django import forms
@@ -22,6 +23,7 @@ from tequio.gatherings.registration.vocab import (
     REMIND_DAYS,
 )
 from tequio.gatherings.tables.queries import tables_of
+from tequio.kit.days import write_day
 from tequio.kit.text import fold
 from tequio.people.queries import institutions_of, profile_fields
 from tequio.web.fields import DayInput, NumberField, list_box
@@ -53,8 +55,20 @@ class TermsForm(RefusableForm):
         else:
             initial = {"closes_on": gathering.on, "keep_days": queries.usual_keep_days(gathering.jurisdiction)}
         super().__init__(data, initial=initial | {"remind_days": seating.remind_days if seating else REMIND_DAYS})
+        self.seating = seating
         told = _("Then names, email addresses and needs are erased, and the counts stay. The default is %(n)s.")
         self.fields["keep_days"].help_text = told % {"n": KEEP_DAYS}
+
+    def clean(self) -> dict[str, Any]:
+        """Ask before names are kept for less than people were told: it cannot be made longer again."""
+        seating, days = self.seating, self.cleaned_data.get("keep_days")
+        if seating and days and 0 < days < seating.keep_days and seating.registrations.exists():
+            last = write_day(seating.gathering.on + timedelta(days=int(days)))
+            said = _(
+                "Names would be erased after %(day)s, and no certificate issued later. It cannot be extended again."
+            )
+            self.ask_first(said % {"day": last}, _("Yes, shorten it"))
+        return self.cleaned_data
 
     @property
     def arguments(self) -> dict[str, Any]:
@@ -130,6 +144,10 @@ class CorrectionForm(WalkInForm):
             self.fields.pop("table", None)
         if person.seating.gathering.is_reported:
             self.fields = {name: self.fields[name] for name in ("name", "email")}
+        if person.seating.gathering.is_reported and not has_link:
+            told = _("It counts for certificates. The published counts are corrected in the report.")
+            self.fields["was_seen"] = forms.BooleanField(label=_("This person came"), help_text=told, required=False)
+            self.initial["was_seen"] = person.was_seen
 
 
 class DoublesForm(RefusableForm):

@@ -20,6 +20,8 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.gathering_announced = actions.announce_gathering(gathering=worlds.session(world, at, **day), **by)
     world.lesson = world.gathering.lessons.filter(kind="recommendation").first()
     actions.assign_recommendation(lesson=world.lesson, owner=world.institutions.culture, due_on=None, **by)
+    said = {"kind": "learning", "text": "Medir antes.", "source": "Cierre del plan"}
+    world.lesson_alone = actions.add_lesson(jurisdiction=world.jurisdiction, values=said, **by)
     called = actions.announce_gathering(gathering=worlds.session(world, at, **day), **by)
     world.gathering_cancelled = actions.cancel_gathering(gathering=called, reason="No hay sala.", **by)
     _build_forums(world, at)

@@ -34,6 +34,23 @@ def add_lesson(request: Request) -> HttpResponse:
 
 
 @login_required
+def correct_lesson(request: Request, public_id: str) -> HttpResponse:
+    """Correct a lesson, or what was done about it."""
+    lesson = _find_lesson(request, public_id)
+    require(policies.can_correct_lesson(request.actor, lesson))
+    may_reword = bool(policies.can_reword_lesson(request.actor, lesson))
+    return answer_form(
+        request,
+        forms.LessonCorrectionForm(posted(request), lesson=lesson, may_reword=may_reword),
+        partial(actions.correct_lesson, lesson=lesson),
+        title=_("Correct the lesson"),
+        lede=lesson.text,
+        back=LESSONS.link(request),
+        done=_("It was saved."),
+    )
+
+
+@login_required
 def assign(request: Request, public_id: str) -> HttpResponse:
     """Ask an institution to see to a recommendation."""
     lesson = _find_lesson(request, public_id)

@@ -127,6 +127,23 @@ class SettingsForm(ValuesForm):
     def __init__(self, data: Any = None, *, questionnaire: Questionnaire) -> None:
         super().__init__(data, initial={name: getattr(questionnaire, name) for name in self.base_fields})
         self._offer_populations(questionnaire.jurisdiction)
+        self.begun = Response.objects.filter(version__questionnaire=questionnaire, institution=None).count()
+        self.promised = questionnaire.retention_days
+        if self.begun:
+            promised = [one for one in Naming.choices if one[0] == questionnaire.naming]
+            self.fields["naming"].choices = promised  # type: ignore[attr-defined]
+        self.fields["retention_days"].is_needed = bool(self.begun and self.promised)  # type: ignore[attr-defined]
+
+    def clean(self) -> dict[str, Any]:
+        """Ask before answers are kept for less than people were told."""
+        days = self.cleaned_data.get("retention_days")
+        if self.begun and days and (self.promised is None or days < self.promised):
+            said = _(
+                "Answers so far: %(n)s. Each would be erased %(days)s days after it was sent. "
+                "It cannot be extended again."
+            )
+            self.ask_first(said % {"n": self.begun, "days": days}, _("Yes, shorten it"))
+        return self.cleaned_data
 
     def _offer_populations(self, place: Jurisdiction) -> None:
         if place.populations.exists():

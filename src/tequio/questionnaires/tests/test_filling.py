@@ -227,7 +227,9 @@ def test_what_people_were_promised_stays(world: SimpleNamespace, at: datetime, c
 
     broken = ({"naming": "named"}, {"retention_days": "91"}, {"retention_days": ""}, {"retention_days": "2"})
     assert [client.post(settings, chosen | one).status_code for one in broken] == [422] * 4
-    client.post(settings, chosen | {"retention_days": "60"})
+    asked = client.post(settings, chosen | {"retention_days": "60"})
+    [box] = re.findall(r'name="(sure_\w+)"', asked.text)
+    client.post(settings, chosen | {"retention_days": "60", box: "on"})
 
     held = Questionnaire.objects.get()
     assert (held.naming, held.shows_results, held.retention_days) == ("optional", True, 60)

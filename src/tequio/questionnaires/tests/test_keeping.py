@@ -21,11 +21,11 @@ from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import Visitor, duties_of
 from tequio.questionnaires import actions as asking
 from tequio.questionnaires.checks import Given
-from tequio.questionnaires.forms import AnswerForm
+from tequio.questionnaires.forms import AnswerForm, SettingsForm
 from tequio.questionnaires.keeping import actions, queries, tasks
 from tequio.questionnaires.models import Answer, Questionnaire, Response, Version
 from tequio.questionnaires.results.queries import results_of
-from tequio.questionnaires.tests import worlds
+from tequio.questionnaires.tests import worlds, worlds_results
 from tequio.record import queries as record
 
 pytestmark = pytest.mark.postgres
@@ -92,6 +92,19 @@ def test_the_list_marks_paper_and_is_searched_at_one_cost(world: Any, client_of:
         assert len(find()) == 50
     assert len(many) == cost
     assert find(page="2") == [web, paper]
+
+
+def test_a_shorter_time_is_asked_first_and_what_was_promised_is_not_offered(here: Any, at: datetime) -> None:
+    version = worlds_results.survey(here, at)
+    typed = {"naming": "anonymous", "retention_days": "36"}
+    assert SettingsForm(typed, questionnaire=version.questionnaire).is_valid()
+    worlds_results.crowd(version, at, [{"need": "bus"}] * 3)
+
+    form = SettingsForm(typed, questionnaire=version.questionnaire)
+
+    [question], box = form.non_field_errors(), next(iter(form.fields))
+    assert ("36 días" in question, len(form.fields["naming"].choices)) == (True, 1)
+    assert SettingsForm(typed | {box: "on"}, questionnaire=version.questionnaire).is_valid()
 
 
 def test_a_duplicate_is_compared_merged_in_public_and_undone(world: Any, client_of: Any, that_day: datetime) -> None:

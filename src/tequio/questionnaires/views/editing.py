@@ -52,6 +52,11 @@ def edit(request: Request, public_id: str) -> HttpResponse:
     found = questionnaire_to_edit(request, public_id)
     names = ("title", "purpose", "audience", "is_public")
     form = QuestionnaireForm(posted(request), initial={name: getattr(found, name) for name in names})
+    if queries.is_begun(found):
+        form.fields["is_public"].disabled = True
+        form.fields["is_public"].help_text = _(
+            "Somebody already began to answer: who reads the answers cannot change now."
+        )
     if form.is_valid():
         with form.showing_refusals():
             actions.change_questionnaire(questionnaire=found, **form.arguments, actor=request.actor, at=clock.now())
@@ -173,6 +178,7 @@ def _describe_draft(version: Version) -> dict[str, Any]:
         "sections": [
             (part, say(part.shown_if), [(one, say(one.shown_if)) for one in part.questions.all()]) for part in sections
         ],
+        "has_questions": any(part.questions.all() for part in sections),
         "later_languages": [
             (one, languages.count_lacking(version, sections, one["code"])) for one in version.languages[1:]
         ],

@@ -1,6 +1,6 @@
 """Slips on a list: what a registration says, and somebody who stands on it twice.
 
-The report froze what is counted. After it only names and addresses change.
+The report froze what is counted. After it only names and addresses change, and who is owed a certificate.
 """
 
 from __future__ import annotations
@@ -25,6 +25,7 @@ from tequio.gatherings.registration.actions._listing import (
 from tequio.gatherings.registration.models import Registration
 from tequio.gatherings.registration.queries.doubles import are_alike
 from tequio.gatherings.registration.vocab import LONGEST_NEEDS, Standing
+from tequio.kit import ids
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
@@ -48,6 +49,8 @@ def correct_registration(
     person = lock_registration(registration)
     require(policies.can_correct_registration(actor, person.seating, has_link=has_link))
     said = _read_correction(person, values)
+    if person.seating.gathering.is_reported and not has_link and values.get("was_seen") is (not person.was_seen):
+        said["marks"] = dict.fromkeys(person.all_marks, False) | {ids.public_id(): values["was_seen"]}
     if not (changed := {name for name, value in said.items() if getattr(person, name) != value}):
         return None
     if has_link and person.was_seen and "plain_name" in changed:
