@@ -296,8 +296,8 @@ SAVES: dict[tuple[str, str], Save] = {
     ("catalogue.columns-corrected", "describe_columns"): lambda world, by: catalogue.describe_columns(
         version=world.dataset.current, words={"dias": {"unit": " días "}}, reason=f"Otra razón: {by['at']}", **by
     ),
-    ("catalogue.line-corrected", "change_line"): lambda world, by: inventory.change_line(
-        line=world.holding, values={"title": " Otro padrón "}, reason=f"Otra razón: {by['at']}", **by
+    ("catalogue.line-corrected", "change_line"): lambda world, by: inventory.WORKFLOW.change(
+        item=world.holding, values={"title": " Otro padrón "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("lab.work-corrected", "change_work"): lambda world, by: change_work(
         work=world.initiative, values={"licence": " MIT "}, reason=f"Otra razón: {by['at']}", **by

@@ -69,8 +69,8 @@ def _open_data(world: SimpleNamespace, at: datetime) -> None:
     world.early, world.late = (catalogue.publish(world, dataset, at, shelves.rows(one)) for one in ("Barro", "Vidrio"))
     world.citing = worlds.hand_in(world.reported_leaf, world.liaison, at, url="", version=world.early)
     worlds.accept(world.citing, world.coordination, at)
-    world.need_withdrawn = inventory.withdraw_line(
-        line=world.repository_need, reason="Ya hay sala.", actor=world.coordination, at=at
+    world.need_withdrawn = inventory.WORKFLOW.withdraw(
+        item=world.repository_need, reason="Ya hay sala.", actor=world.coordination, at=at
     )
 
 

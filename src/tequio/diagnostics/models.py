@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from typing import Any, ClassVar, TypeVar
 
 from django.db import models
@@ -229,6 +230,13 @@ class Brief(Line):
     @property
     def change_url(self) -> str:
         return reverse(f"diagnostics:change_{self.kind}", args=[self.jurisdiction.slug, self.public_id])
+
+    def get_step_url(self, step: str) -> str:
+        """Return the address at which it is published, changed, withdrawn or deleted."""
+        return self.change_url if step == "change" else reverse(f"diagnostics:{step}_brief", args=self.address)
+
+    def check_among(self, others: Iterable[Any]) -> None:
+        """Raise Refused if it cannot stand beside the others of its kind and place."""
 
     @property
     def list_url(self) -> str:

@@ -49,7 +49,7 @@ def tell_review(plan: Any, told: Told, who: Told) -> None:
 def tell_attributes(plan: Any, _told: Told, who: Told) -> None:
     """Adopt the usual attributes of open data."""
     for one in actions.adopt_attributes(jurisdiction=plan.jurisdiction, **who):
-        actions.publish_line(line=one, **who)
+        actions.WORKFLOW.publish(item=one, **who)
 
 
 def tell_plan(plan: Any, told: Told, who: Told) -> None:
@@ -67,6 +67,6 @@ def _find_dataset(plan: Any, title: str) -> Dataset:
 
 
 def _publish_line(plan: Any, kind: type[Line], values: Told, who: Told) -> None:
-    actions.publish_line(
-        line=actions.draft_line(kind=kind, jurisdiction=plan.jurisdiction, values=values, **who), **who
+    actions.WORKFLOW.publish(
+        item=actions.WORKFLOW.draft(kind=kind, jurisdiction=plan.jurisdiction, values=values, **who), **who
     )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, ClassVar
+from typing import Any
 
 from django.db import models
 from django.urls import reverse
@@ -25,35 +25,22 @@ from tequio.catalogue.vocab import LONGEST_LINE, State
 from tequio.contributions.models import Contribution
 from tequio.contributions.vocab import State as Spoken
 from tequio.kit import ids
-from tequio.kit.event import json_value
-from tequio.people.models import Institution, Jurisdiction, Office
+from tequio.people.models import Institution, Jurisdiction, Office, Publishable
 from tequio.record import queries as record
 
 
-class Line(models.Model):
-    """A line of one of a place's lists: private until it is published, then corrected or withdrawn with a reason."""
-
-    NOUN: ClassVar[str]  # in its address
-    TOLD: ClassVar[tuple[str, ...]]  # the fields of its public text
-
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
-    jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="+")
-    state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
-    # Why it was withdrawn or last corrected: public.
-    reason = models.TextField(blank=True)
-    # Counts the changes of its words, so that nobody undoes one without seeing it.
-    revision = models.PositiveIntegerField(default=0)
-
-    objects: ClassVar[models.Manager[Any]] = models.Manager()
+class Line(Publishable):
+    """A line of one of a place's lists."""
 
     class Meta:
         abstract = True
 
-    def __str__(self) -> str:
-        return str(getattr(self, "title", ""))
-
     def get_absolute_url(self) -> str:
         return reverse("catalogue:line", args=self.address)
+
+    def get_step_url(self, step: str) -> str:
+        """Return the address at which it is published, changed, withdrawn or deleted."""
+        return reverse(f"catalogue:{step}_line", args=self.address)
 
     @property
     def address(self) -> tuple[str, str, str]:
@@ -62,21 +49,7 @@ class Line(models.Model):
 
     @property
     def kind(self) -> str:
-        return type(self).__name__.lower()
-
-    @property
-    def urn(self) -> str:
-        return record.urn(self.kind, self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != State.DRAFT
-
-    @property
-    def public_data(self) -> dict[str, Any]:
-        """What the record's text and programs are told of it; other things by their urn."""
-        values = {name: getattr(self, name) for name in self.TOLD}
-        return {name: json_value(getattr(value, "urn", value)) for name, value in values.items()}
+        return self.urn_kind
 
 
 def _long_text(label: Any, **more: Any) -> models.TextField[str, str]:

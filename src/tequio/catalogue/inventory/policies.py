@@ -75,13 +75,6 @@ def can_publish_line(actor: Actor, line: Line) -> Decision:
     return can_review_version(actor, line.version) if allowed and isinstance(line, Appraisal) else allowed
 
 
-def can_delete_line(actor: Actor, line: Line) -> Decision:
-    """Delete a draft that was never public."""
-    if line.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_keep_line(actor, line)
-
-
 def can_withdraw_line(actor: Actor, line: Line) -> Decision:
     """Take it from its public list."""
     return can_keep_line(actor, line) if line.is_public else no(_("It is a draft: delete it instead."))

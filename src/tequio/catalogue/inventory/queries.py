@@ -20,7 +20,6 @@ from tequio.catalogue.queries.datasets import of_institution, of_own_institution
 from tequio.catalogue.vocab import State
 from tequio.contributions.vocab import State as Spoken
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import encode_document
 from tequio.kit.text import fold
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
@@ -100,8 +99,7 @@ def lines_for(actor: Actor, jurisdiction: Jurisdiction, kind: type[Line]) -> Que
 
 def write_line_text(line: Line) -> tuple[str, str]:
     """Return the public text of a line as canonical JSON, and its SHA-256 in hex: what its facts cite."""
-    named = {"type": line.kind, "id": line.urn, "jurisdiction": line.jurisdiction.urn}
-    return encode_document(named | line.public_data)
+    return line.write_text()
 
 
 def holding_names(jurisdiction: Jurisdiction, *, but: int | None = None) -> set[tuple[int, str]]:

@@ -62,9 +62,9 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_LINE}/$", lines.show_line, name="line"),
     re_path(rf"{_LINE}\.json$", lines.download_line_text, name="line_text"),
     re_path(rf"{_LINE}/corregir/$", lines.change_line, name="change_line"),
-    re_path(rf"{_LINE}/publicar/$", lines.publish_line, name="publish_line"),
-    re_path(rf"{_LINE}/retirar/$", lines.withdraw_line, name="withdraw_line"),
-    re_path(rf"{_LINE}/eliminar/$", lines.delete_line, name="delete_line"),
+    re_path(rf"{_LINE}/publicar/$", lines.PAGES.publish, name="publish_line"),
+    re_path(rf"{_LINE}/retirar/$", lines.PAGES.withdraw, name="withdraw_line"),
+    re_path(rf"{_LINE}/eliminar/$", lines.PAGES.delete, name="delete_line"),
     route_dataset(listing.show_reviews, "reviews", "revisiones/"),
     route_version(lines.review_version, "review_version", "revisar/"),
 ]

@@ -36,19 +36,19 @@ def add_holding(body, title="Museos", state="published", **more):
 
 
 def test_a_line_is_stated_when_it_is_published_corrected_and_withdrawn(nl):
-    by = {"line": (line := draft_line(nl, Need, AT)), **nl.by_coordination}
-    actions.change_line(values={"title": " Aula "}, reason="Nada.", **by)
+    by = {"item": (line := draft_line(nl, Need, AT)), **nl.by_coordination}
+    actions.WORKFLOW.change(values={"title": " Aula "}, reason="Nada.", **by)
     assert_saved(line, title="Aula", reason="", revision=1)
     first = queries.write_line_text(line)[1]
     for _twice in range(2):
-        actions.publish_line(**by)
-        actions.change_line(values={"title": "Sala"}, reason="Mal.", revision=1, **by)
+        actions.WORKFLOW.publish(**by)
+        actions.WORKFLOW.change(values={"title": "Sala"}, reason="Mal.", revision=1, **by)
     with refused("Somebody else"):
-        actions.change_line(values={"title": "Foro"}, reason="Mal.", revision=1, **by)
+        actions.WORKFLOW.change(values={"title": "Foro"}, reason="Mal.", revision=1, **by)
     with refused("", "reason"):
-        actions.change_line(values={"title": "Foro"}, **by)
+        actions.WORKFLOW.change(values={"title": "Foro"}, **by)
     for _twice in range(2):
-        actions.withdraw_line(reason="Sobra.", **by)
+        actions.WORKFLOW.withdraw(reason="Sobra.", **by)
     assert_saved(line, title="Sala", state="withdrawn", reason="Sobra.", revision=2)
     text, second = queries.write_line_text(line)
     assert [(one.get("text"), one.get("why")) for one in list_facts(line)] == [
@@ -63,7 +63,7 @@ def test_what_is_seen_of_a_line_and_done_with_it_follows_its_state(nl):
     place, _foreign = nl.jurisdiction, Strategy.objects.create(jurisdiction=nl.sonora, state="published")
     lines = [Strategy.objects.create(jurisdiction=place, state=one) for one in STATES]
     for policy, allowed in (
-        (policies.can_delete_line, lines[:1]),
+        (actions.WORKFLOW.can_delete, lines[:1]),
         (policies.can_publish_line, lines[:2]),
         (policies.can_withdraw_line, lines[1:]),
     ):
@@ -72,10 +72,28 @@ def test_what_is_seen_of_a_line_and_done_with_it_follows_its_state(nl):
     assert set(queries.lines_for(nl.liaison, place, Strategy)) == set(lines[1:])
     assert queries.resolve_inventory(one.urn for one in lines).keys() == {one.urn for one in lines[1:]}
     Strategy.objects.filter(jurisdiction=place).update(state="withdrawn")
-    made = actions.change_line(line=draft_line(nl, Strategy, AT), values={"scope": "Todo."}, **nl.by_coordination)
+    made = actions.WORKFLOW.change(item=draft_line(nl, Strategy, AT), values={"scope": "Todo."}, **nl.by_coordination)
     assert queries.strategy_for(nl.coordination, place) == made
     assert draft_line(nl, Phase, AT, starts_on=TODAY, ends_on=TODAY)
     assert not policies.can_keep_inventory(nl.seat, place)
+
+
+def test_a_line_comes_back_unless_another_took_its_place_or_its_version_is_gone(nl, client):
+    flow, gone = actions.WORKFLOW, add_holding(nl.culture, state="withdrawn", exists=False)
+    double = add_holding(nl.culture, "museos", state="draft")
+    client.force_login(nl.liaison.user)
+    page = client.get(gone.get_absolute_url()).text
+    assert ("ya tiene estos datos" in page, gone.get_step_url("publish") in page) == (True, False)
+    with refused("has these data already", "title"):
+        flow.restore(item=gone, reason="Sí va.", **nl.by)
+    flow.delete(item=double, **nl.by)
+    assert flow.restore(item=gone, reason="Sí va.", **nl.by).want.is_shown
+
+    version, by = add_version(add_dataset(nl.culture)), {"actor": nl.monitoring, "at": AT}
+    review = flow.withdraw(item=review_version(nl, version, AT), reason="Sobra.", **by)
+    change(version, standing="erased")
+    with denied("still published"):
+        flow.restore(item=review, reason="Sí va.", **by)
 
 
 def test_only_what_a_place_lacks_is_added(nl):
@@ -103,7 +121,7 @@ def test_only_what_a_place_lacks_is_added(nl):
 def test_data_are_open_while_their_dataset_stands(nl):
     public, (_draft, withdrawn, _foreign) = add_dataset(nl.culture), add_decoys(nl)
     line = add_holding(nl.merged, "Foros", dataset=withdrawn)
-    actions.change_line(line=line, values={"quality": "poor"}, reason="Mal.", **nl.by)
+    actions.WORKFLOW.change(item=line, values={"quality": "poor"}, reason="Mal.", **nl.by)
     for more in (*[{"dataset": public}] * 2, *[{"exists": False}] * 3, {"state": "withdrawn"}, {"state": "draft"}):
         add_holding(nl.culture, **more)
     add_holding(nl.foreign)
@@ -119,7 +137,7 @@ def test_data_are_open_while_their_dataset_stands(nl):
 def test_each_reviewer_has_one_review_of_each_version_of_others(nl):
     first, second = (add_version(add_dataset(nl.culture)) for _ in "ab")
     Appraisal.objects.create(jurisdiction=nl.jurisdiction, version=first, institution=nl.institutions.civil_society)
-    actions.withdraw_line(line=review_version(nl, first, AT), reason="Mal.", actor=nl.monitoring, at=AT)
+    actions.WORKFLOW.withdraw(item=review_version(nl, first, AT), reason="Mal.", actor=nl.monitoring, at=AT)
     review_version(nl, second, AT)
     review = review_version(nl, first, AT, reliable=("partly", " Suma mal. "))
     assert [queries.own_appraisal(nl.monitoring, first)] == list(queries.appraisals_of(first)) == [review]
@@ -131,7 +149,7 @@ def test_each_reviewer_has_one_review_of_each_version_of_others(nl):
     assert not policies.can_review_version(nl.stranger, first)
     assert not policies.can_review_version(nl.monitoring, add_version(add_dataset(nl.institutions.monitoring)))
     change(first, standing="withdrawn")
-    actions.change_line(line=review, values={"version": second}, reason="Otra.", actor=nl.monitoring, at=AT)
+    actions.WORKFLOW.change(item=review, values={"version": second}, reason="Otra.", actor=nl.monitoring, at=AT)
     assert_saved(review, version=first, met=5)
     assert not policies.can_publish_line(nl.monitoring, review)
 

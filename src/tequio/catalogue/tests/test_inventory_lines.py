@@ -73,9 +73,9 @@ def test_an_institution_keeps_only_its_own_inventory(world: SimpleNamespace, at:
     assert line.title in open_browser(world.liaison).get("/nl/inventario-de-datos/").text
     assert line.title not in open_browser(world.liaison).get("/nl/inventario-de-datos.csv").text
     with pytest.raises(Denied):
-        actions.publish_line(line=line, actor=world.other_liaison, at=at)
+        actions.WORKFLOW.publish(item=line, actor=world.other_liaison, at=at)
     with pytest.raises(Denied):
-        actions.change_line(line=line, values={"institution": other}, actor=world.liaison, at=at)
+        actions.WORKFLOW.change(item=line, values={"institution": other}, actor=world.liaison, at=at)
     with pytest.raises(Refused, match="ya tiene estos datos"):
         draft_line(world, Holding, at, title=line.title.upper())
     with pytest.raises(Refused, match="publicado"):
@@ -91,7 +91,7 @@ def test_inventories_are_summed_by_institution_also_after_a_merge(world: SimpleN
         {"institution": world.institutions.participation, "title": "Juntas"},
     ]
     for one in actions.draft_holdings(jurisdiction=world.jurisdiction, rows=rows, **by):
-        actions.publish_line(line=one, **by)
+        actions.WORKFLOW.publish(item=one, **by)
     publish_line(world, Holding, at, title="Solicitudes", dataset=worlds.published(world, at))
     publish_line(world, Holding, at, title="Lectores", exists=False)
     draft_line(world, Holding, at)
@@ -137,7 +137,9 @@ def test_a_review_stays_with_its_version(world: SimpleNamespace, at: datetime) -
     review = review_version(world, dataset.versions.get(), at)
     second = worlds.publish(world, dataset, at, worlds.REQUESTS + "A-007,2023-06-02,Salud,Mujer,3\n")
 
-    same = actions.change_line(line=review, values={"version": second}, reason="Otra.", actor=world.monitoring, at=at)
+    same = actions.WORKFLOW.change(
+        item=review, values={"version": second}, reason="Otra.", actor=world.monitoring, at=at
+    )
 
     assert (same.version.number, list(queries.appraisals_of(second))) == (1, [])
     with pytest.raises(Denied):
@@ -152,7 +154,7 @@ def test_a_place_adopts_the_default_attributes_and_changes_them(world: SimpleNam
     for _twice in range(2):
         client.post("/nl/datos/atributo/adoptar/")
     seen, line = agree_to(client, publish), Attribute.objects.get(title="Gratuitos")
-    actions.change_line(line=line, values={"norm": "Lineamientos de 2023"}, actor=world.coordination, at=at)
+    actions.WORKFLOW.change(item=line, values={"norm": "Lineamientos de 2023"}, actor=world.coordination, at=at)
 
     assert client.post(publish, seen).status_code == 422
     assert client.post(publish, agree_to(client, publish)).status_code == 302
@@ -188,7 +190,7 @@ def test_the_strategy_warns_of_a_phase_for_which_nobody_is_responsible(world: Si
     assert warning in Client().get("/nl/estrategia-de-datos/").text
 
     values = {"institution": world.institutions.culture}
-    actions.change_line(line=phase, values=values, reason="Se acordó.", actor=world.coordination, at=at)
+    actions.WORKFLOW.change(item=phase, values=values, reason="Se acordó.", actor=world.coordination, at=at)
 
     assert warning not in Client().get("/nl/estrategia-de-datos/").text
     with pytest.raises(Refused, match="Ya hay una estrategia"):

@@ -211,7 +211,7 @@ def test_what_an_inventory_lacks_is_wanted_until_it_is_open(world: SimpleNamespa
     line, by = draft_line(world, Holding, at, exists=False), {"actor": world.liaison, "at": at}
     assert line.title not in Client().get(LIST).text
 
-    actions.publish_line(line=line, **by)
+    actions.WORKFLOW.publish(item=line, **by)
     want = Want.objects.get()
     Client().post(f"{want.get_absolute_url()}apoyar/")
 
@@ -220,7 +220,7 @@ def test_what_an_inventory_lacks_is_wanted_until_it_is_open(world: SimpleNamespa
     actions.answer_want(want=want, outcome="opened", text="Se levantó.", dataset=dataset, **by)
     line.refresh_from_db()
     assert (line.exists, line.dataset, standing_of(want)) == (True, dataset, "opened")
-    actions.withdraw_line(line=line, reason="Se repite.", **by)
+    actions.WORKFLOW.withdraw(item=line, reason="Se repite.", **by)
     assert not queries.shown_wants().exists()
 
 
@@ -231,7 +231,7 @@ def test_a_want_follows_its_line_once_and_never_a_draft(world: SimpleNamespace, 
     assert not Want.objects.exists()
 
     for values in ({"exists": False}, {"institution": other}):
-        line = actions.change_line(line=line, values=values, reason="Estaba mal.", **by)
+        line = actions.WORKFLOW.change(item=line, values=values, reason="Estaba mal.", **by)
     facts = len(facts_of(world))
     actions.follow_holding(holding=line, **by)
 

@@ -75,7 +75,7 @@ def test_an_institution_of_another_place_gets_no_dataset_no_line_and_no_request(
             dataset=worlds.draft(world, at), values={}, institution=foreign, actor=world.coordination, at=at
         )
     with refused("institution from this government's directory", "institution"):
-        inventory.draft_line(
+        inventory.WORKFLOW.draft(
             kind=Holding,
             jurisdiction=world.jurisdiction,
             values={"title": "Foros", "institution": foreign},
@@ -103,9 +103,9 @@ def test_a_line_of_the_inventory_needs_a_title_and_is_not_published_once_deleted
     with refused("cannot be blank", "title"):
         draft_line(world, Holding, at, title=" ")
     line = draft_line(world, Holding, at)
-    inventory.delete_line(line=line, **world.by)
+    inventory.WORKFLOW.delete(item=line, **world.by)
     with refused("removed it meanwhile"):
-        inventory.publish_line(line=line, **world.by)
+        inventory.WORKFLOW.publish(item=line, **world.by)
 
 
 def test_a_request_says_which_data_and_its_answer_what_was_decided(world, at) -> None:

@@ -53,7 +53,7 @@ def test_a_seat_that_does_not_speak_for_an_institution_sees_none_of_its_drafts_a
     dataset, plan = worlds.draft(world, at, title="Reservado"), draft_plan(world, at, at.year + 1)
     add_line(world, plan, at, title="Reservado")
     values = {"title": "Reservado", "institution": body}
-    line = inventory.draft_line(kind=Holding, jurisdiction=world.jurisdiction, values=values, **world.by)
+    line = inventory.WORKFLOW.draft(kind=Holding, jurisdiction=world.jurisdiction, values=values, **world.by)
     assign_step(dataset=dataset, code="file", due_on=date(at.year, 12, 1), **world.by)
     Source.objects.create(dataset=dataset, url="https://datos.example/a.csv", failures=1, created_at=at)
     public = worlds.published(world, at, rows("Cine"), frequency="daily")

@@ -31,12 +31,12 @@ def draft_line(world: SimpleNamespace, kind: type[Line], at: datetime, **more: A
     """Write down a line: of the inventory of Culture by its liaison, any other by the coordination."""
     values = SAID[kind] | ({"institution": world.institutions.culture} if kind is Holding else {}) | more
     actor = world.liaison if kind is Holding else world.coordination
-    return actions.draft_line(kind=kind, jurisdiction=world.jurisdiction, values=values, actor=actor, at=at)
+    return actions.WORKFLOW.draft(kind=kind, jurisdiction=world.jurisdiction, values=values, actor=actor, at=at)
 
 
 def publish_line(world: SimpleNamespace, kind: type[Line], at: datetime, **more: Any) -> Any:
     """Write down a line and publish it."""
-    return actions.publish_line(line=draft_line(world, kind, at, **more), actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=draft_line(world, kind, at, **more), actor=world.coordination, at=at)
 
 
 def review_version(world: SimpleNamespace, version: Version, at: datetime, **found: tuple[str, str]) -> Appraisal:
@@ -44,8 +44,8 @@ def review_version(world: SimpleNamespace, version: Version, at: datetime, **fou
     checks = dict.fromkeys(CHECKS, ("met", "")) | found
     values = {"version": version, "institution": world.institutions.monitoring, "checks": checks}
     by: dict[str, Any] = {"actor": world.monitoring, "at": at}
-    made = actions.draft_line(kind=Appraisal, jurisdiction=world.jurisdiction, values=values, **by)
-    return actions.publish_line(line=made, **by)
+    made = actions.WORKFLOW.draft(kind=Appraisal, jurisdiction=world.jurisdiction, values=values, **by)
+    return actions.WORKFLOW.publish(item=made, **by)
 
 
 def want_data(world: SimpleNamespace, at: datetime, *, supports: int = 0, **more: Any) -> Want:

@@ -8,7 +8,7 @@ from tequio.diagnostics.actions.asking import (
     remind_recipients,
     remove_recipient,
 )
-from tequio.diagnostics.actions.briefs import delete_brief, publish_brief, withdraw_brief
+from tequio.diagnostics.actions.briefs import BRIEF_WORKFLOW
 from tequio.diagnostics.actions.contents import name_topics, remove_part, save_area, save_note, save_recommendation
 from tequio.diagnostics.actions.diagnoses import (
     WORKFLOW,

@@ -12,9 +12,8 @@ from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
-from tequio.catalogue.inventory.policies import can_change_line
 from tequio.diagnostics.actions._stating import _take_words
-from tequio.diagnostics.actions.briefs import _is_unchanged, _lock_brief, _save_brief
+from tequio.diagnostics.actions.briefs import BRIEF_WORKFLOW, _is_unchanged, _lock_brief, _save_brief
 from tequio.diagnostics.indices.difference import Edition, compare_editions
 from tequio.diagnostics.indices.imports import fits_scale, read_values
 from tequio.diagnostics.indices.models import Index, Panorama
@@ -38,7 +37,7 @@ def save_index(
 ) -> Index:
     """Write down an index, or change what it is. Raises Refused for a scale that its values do not fit."""
     index = _lock_brief(brief, revision)
-    require(can_change_line(actor, index))
+    require(BRIEF_WORKFLOW.can_change(actor, index))
     _take_words(index, values, needed=(), more=Index.TYPED)
     if _is_unchanged(index):
         return index
@@ -65,7 +64,7 @@ def save_edition(
     It goes to its `position`, or last; then those that state their year are put in its order.
     """
     index = _lock_brief(brief, revision)
-    require(can_change_line(actor, index))
+    require(BRIEF_WORKFLOW.can_change(actor, index))
     edition, editions = _read_edition(index, values), _leave_out(index, number)
     if len(editions) >= MOST_EDITIONS:
         raise Refused(None, _("An index takes at most %(n)s editions.") % {"n": MOST_EDITIONS})
@@ -85,7 +84,7 @@ def remove_edition(
 ) -> Index:
     """Remove an edition with its values."""
     index = _lock_brief(brief, revision)
-    require(can_change_line(actor, index))
+    require(BRIEF_WORKFLOW.can_change(actor, index))
     index.editions = _leave_out(index, number)
     return _save_brief(_compare_anew(index), reason, actor=actor, at=at)
 
@@ -102,7 +101,7 @@ def save_panorama(
 ) -> Panorama:
     """Write down a panorama, or change it. Raises Refused where its states are more than the country has."""
     panorama = _lock_brief(brief, revision)
-    require(can_change_line(actor, panorama))
+    require(BRIEF_WORKFLOW.can_change(actor, panorama))
     _take_words(panorama, values, needed=(), more=Panorama.TYPED)
     for name in Panorama.COUNTS:
         setattr(panorama, name, read_qualified(getattr(panorama, name), name))

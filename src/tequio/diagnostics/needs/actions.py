@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Mapping
 from dataclasses import asdict
 from datetime import datetime
 from typing import Any
@@ -10,9 +10,8 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.catalogue.inventory.policies import can_change_line
 from tequio.diagnostics.actions._stating import _take_words
-from tequio.diagnostics.actions.briefs import _is_unchanged, _lock_brief, _save_brief
+from tequio.diagnostics.actions.briefs import BRIEF_WORKFLOW, _is_unchanged, _lock_brief, _save_brief
 from tequio.diagnostics.needs import events, queries
 from tequio.diagnostics.needs.models import Candidate, NeedRules
 from tequio.diagnostics.needs.verdict import weigh_signals
@@ -39,7 +38,7 @@ def judge_need(
     Its figures stay, unless a topic is added or it `is_weighed_anew`: then all are today's.
     """
     need = _lock_brief(brief, revision)
-    require(can_change_line(actor, need))
+    require(BRIEF_WORKFLOW.can_change(actor, need))
     place, pledged, study = need.jurisdiction, need.pledged, need.diagnosis_id
     _take_words(need, values, needed=(), more=Candidate.TYPED)
     if need.diagnosis_id not in (None, study) and need.diagnosis not in queries.published_diagnoses(place):
@@ -72,22 +71,15 @@ def _take_topics(need: Candidate, keys: set[str], at: datetime, *, is_anew: bool
     if not 0 < len(keys) <= MOST_SIGNALS:
         raise Refused("topics", _("Choose from 1 to %(n)s topics.") % {"n": MOST_SIGNALS})
     place, signals = need.jurisdiction, need.signals
-    if is_anew or keys - set(signals):
+    if has_new := is_anew or keys - set(signals):
         signals = queries.read_signals(place)
-        _check_topics(need, keys, signals)
+        if not keys.issubset(signals):
+            raise Refused("topics", _("A topic is no longer in its source. Untick it to weigh with today's figures."))
         need.weights, need.judged_on = queries.read_weights(place), place.day_of(at)
     elif keys == set(signals):
         return
     weighing = weigh_signals((signals[key] for key in keys), need.weights)
     need.sources = [asdict(one.signal.lasting) for one in weighing.terms]
     need.weight, need.matched = weighing.total, weighing.matched
-
-
-def _check_topics(need: Candidate, keys: set[str], known: Collection[str]) -> None:
-    if not keys.issubset(known):
-        raise Refused("topics", _("A topic is no longer in its source. Untick it to weigh with today's figures."))
-    for other in queries.judged_needs(need.jurisdiction).exclude(pk=need.pk):
-        if not keys.isdisjoint(other.signals):
-            raise Refused(
-                "topics", _("A topic belongs to “%(name)s” already. Take it out there first.") % {"name": other}
-            )
+    if has_new:
+        need.check_among(queries.judged_needs(place).exclude(pk=need.pk))

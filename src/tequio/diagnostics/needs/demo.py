@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from tequio.diagnostics.actions import publish_brief
+from tequio.diagnostics.actions import BRIEF_WORKFLOW
 from tequio.diagnostics.needs import actions, queries
 from tequio.diagnostics.needs.models import Candidate
 from tequio.kit.text import matches_search
@@ -27,8 +27,8 @@ def tell_candidate(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, 
         "diagnosis": queries.published_diagnoses(place).first(),
         "pledged": practice.key if practice else "",
     }
-    publish_brief(
-        brief=actions.judge_need(brief=Candidate(jurisdiction=place), values={**told, **values}, **who), **who
+    BRIEF_WORKFLOW.publish(
+        item=actions.judge_need(brief=Candidate(jurisdiction=place), values={**told, **values}, **who), **who
     )
 
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
+
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
@@ -9,6 +11,7 @@ from tequio.diagnostics.models import Brief, Diagnosis
 from tequio.diagnostics.needs.verdict import Signal, Weighing, weigh_signals
 from tequio.diagnostics.needs.vocab import CandidateVerdict
 from tequio.diagnostics.vocab import BRIEFS, LONGEST_TEXT
+from tequio.kit.policy import Refused
 from tequio.people.models import Jurisdiction
 
 
@@ -52,3 +55,10 @@ class Candidate(Brief):
     @property
     def weighing(self) -> Weighing:
         return weigh_signals(self.signals.values(), self.weights)
+
+    def check_among(self, others: Iterable[Candidate]) -> None:
+        """Raise Refused if another need has one of its topics."""
+        for other in others:
+            if not self.signals.keys().isdisjoint(other.signals):
+                said = _("A topic belongs to “%(name)s” already. Take it out there first.")
+                raise Refused("topics", said % {"name": other})

@@ -12,7 +12,7 @@ import pytest
 from django.utils import translation
 
 from tequio.catalogue.inventory.queries import write_line_text
-from tequio.diagnostics.actions import briefs
+from tequio.diagnostics.actions import BRIEF_WORKFLOW
 from tequio.diagnostics.indices import actions, imports, lists, words
 from tequio.diagnostics.indices.difference import compare_editions
 from tequio.diagnostics.indices.models import Index
@@ -70,23 +70,20 @@ def test_a_brief_is_listed_from_its_publication_until_its_withdrawal(world: Simp
         False,
     )
     for act in (
-        briefs.publish_brief,
-        briefs.delete_brief,
-        partial(briefs.withdraw_brief, reason="No."),
         partial(actions.remove_edition, number=1),
         *(partial(one, values={}) for one in (actions.save_index, actions.save_panorama, needs.judge_need)),
     ):
         with pytest.raises(Denied):
             act(**by | {"actor": world.liaison})
     for _twice in range(2):
-        briefs.publish_brief(**by)
+        BRIEF_WORKFLOW.publish(item=index, **world.by)
         actions.save_index(values={"publisher": "Colegio"}, reason="Faltaba.", **by)
     assert (seen(), last_fact(index)[1]) == (
         [1] * 5,
         {"kind": "index", "text": write_line_text(read_fields(index))[1], "why": hash_text("Faltaba.")},
     )
     for _twice in range(2):
-        briefs.withdraw_brief(reason="Sobra.", **by)
+        BRIEF_WORKFLOW.withdraw(item=index, reason="Sobra.", **world.by)
     assert (seen(), entries_of(index.urn).count(), last_fact(index)[1]["why"]) == (
         [0, 0, 0, 1, 0],
         3,
@@ -219,7 +216,7 @@ def test_a_diagnosis_lists_the_confirmed_public_needs_the_heaviest_first(world: 
     study = worlds.draft(world, at, pasted="")
     Diagnosis.objects.update(state="published")
     light, heavy = (
-        briefs.publish_brief(brief=worlds_briefs.candidate(world, at, word, diagnosis=study), **world.by)
+        BRIEF_WORKFLOW.publish(item=worlds_briefs.candidate(world, at, word, diagnosis=study), **world.by)
         for word in ("baches", "agua")
     )
     listed = partial(queries.list_candidates, read_fields(study))
@@ -231,3 +228,18 @@ def test_a_diagnosis_lists_the_confirmed_public_needs_the_heaviest_first(world: 
     assert not any(
         (queries.read_signals(elsewhere()), queries.judged_needs(elsewhere()), queries.list_candidates(study))
     )
+
+
+def test_a_need_comes_back_unless_another_has_taken_its_topic(world: SimpleNamespace, at: datetime) -> None:
+    area = worlds.asking(world, at)
+    worlds.answer(area.recipients.all()[0], at)
+    worlds.publish(world, area.diagnosis, at)
+    by = world.by | {"item": worlds_briefs.candidate(world, at, "sueldos")}
+    BRIEF_WORKFLOW.publish(**by)
+    BRIEF_WORKFLOW.withdraw(reason="Sobra.", **by)
+    other = worlds_briefs.candidate(world, at, "sueldos", title="Nómina")
+
+    with refused("belongs to “Nómina”"):
+        BRIEF_WORKFLOW.restore(reason="Sí va.", **by)
+    BRIEF_WORKFLOW.delete(item=other, **world.by)
+    assert BRIEF_WORKFLOW.restore(reason="Sí va.", **by).stands

@@ -12,7 +12,7 @@ from django.test.utils import CaptureQueriesContext
 
 from tequio.catalogue.inventory import actions as inventory
 from tequio.contributions.actions import hide_contribution
-from tequio.diagnostics.actions import delete_brief, publish_brief
+from tequio.diagnostics.actions import BRIEF_WORKFLOW
 from tequio.diagnostics.needs import actions, demo, queries
 from tequio.diagnostics.needs.models import Candidate
 from tequio.diagnostics.needs.verdict import Signal, cross_signals
@@ -73,7 +73,7 @@ def test_nothing_private_small_or_erasable_leaves_through_it(world, at, desk):
 
     assert "Agua sin publicar" not in desk.get(BOARD).text
     assert {one.count for one in queries.read_signals(world.jurisdiction).values()} in ({None, 40}, {None, 45})
-    need = publish_brief(brief=worlds_briefs.candidate(world, at, "agua"), **world.by)
+    need = BRIEF_WORKFLOW.publish(item=worlds_briefs.candidate(world, at, "agua"), **world.by)
     assert (need.weight, need.matched, [one["count"] for one in need.sources]) == (0, ["agua"], [None] * 3)
     assert "fulanita" not in str(list(Candidate.objects.values())).lower()
     for one in asked:
@@ -85,7 +85,7 @@ def test_nothing_private_small_or_erasable_leaves_through_it(world, at, desk):
 @pytest.mark.postgres
 def test_a_candidate_keeps_its_figures_until_it_is_weighed_anew(world, at):
     want(world, at, "Baches", 5)
-    need = publish_brief(brief=worlds_briefs.candidate(world, at, "baches"), **world.by)
+    need = BRIEF_WORKFLOW.publish(item=worlds_briefs.candidate(world, at, "baches"), **world.by)
     want(world, at, "Museos", 10)
     actions.choose_weights(jurisdiction=world.jurisdiction, values={"data": 50}, **world.by)
 
@@ -113,7 +113,7 @@ def test_people_join_part_dismiss_and_undo(world, at, desk):
         ["Camiones"],
         15,
     )
-    delete_brief(brief=need, **world.by)
+    BRIEF_WORKFLOW.delete(item=need, **world.by)
     assert len(desk.get(BOARD).context["groups"]) == 2
     assert len(desk.get(BOARD, {"text": "METRO"}).context["groups"]) == 1
 

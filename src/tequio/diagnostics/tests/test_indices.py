@@ -15,7 +15,7 @@ from django.utils.html import strip_tags
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tequio.diagnostics.actions import publish_brief
+from tequio.diagnostics.actions import BRIEF_WORKFLOW
 from tequio.diagnostics.indices import actions, demo
 from tequio.diagnostics.indices.imports import read_values, write_values
 from tequio.diagnostics.indices.models import Index, Panorama
@@ -237,7 +237,7 @@ def test_an_index_is_written_published_corrected_and_withdrawn_by_its_pages(worl
 
 
 def test_a_change_needs_coordination_its_reason_and_a_scale_that_fits(world, at):
-    index = publish_brief(brief=worlds.index(world, at, worlds.FIRST), **world.by)
+    index = BRIEF_WORKFLOW.publish(item=worlds.index(world, at, worlds.FIRST), **world.by)
 
     with pytest.raises(Denied):
         actions.save_edition(brief=index, values=worlds.SECOND, reason="Nueva", actor=world.liaison, at=at)

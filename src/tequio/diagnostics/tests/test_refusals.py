@@ -7,7 +7,7 @@ import pytest
 from django.urls import reverse
 
 from tequio.diagnostics import actions
-from tequio.diagnostics.actions import asking, briefs, contents
+from tequio.diagnostics.actions import asking, contents
 from tequio.diagnostics.imports import read_list
 from tequio.diagnostics.indices import actions as indices
 from tequio.diagnostics.indices.imports import read_values
@@ -149,9 +149,9 @@ def test_an_edition_or_an_index_that_somebody_removed_changes_no_more(world, at,
         indices.save_edition(brief=made, number=1, values=FIRST, **world.by)
     client.force_login(world.coordination.user)
     assert client.get(reverse("diagnostics:change_edition", args=["nl", made.public_id, 1])).status_code == 404
-    briefs.delete_brief(brief=made, **world.by)
+    actions.BRIEF_WORKFLOW.delete(item=made, **world.by)
     with refused("removed it meanwhile"):
-        briefs.publish_brief(brief=made, **world.by)
+        actions.BRIEF_WORKFLOW.publish(item=made, **world.by)
 
 
 def test_a_need_has_at_least_one_topic(world, at):

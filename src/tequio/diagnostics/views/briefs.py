@@ -11,23 +11,21 @@ from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
-from tequio.catalogue.inventory import policies
-from tequio.catalogue.inventory.queries import lines_for, write_line_text
+from tequio.catalogue.inventory.queries import lines_for
 from tequio.catalogue.vocab import State
 from tequio.diagnostics import actions
 from tequio.diagnostics.forms import BriefForm
 from tequio.diagnostics.models import B, Brief
 from tequio.diagnostics.queries.briefs import list_kinds
-from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted, reason_field, showing_refusals
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 
@@ -47,13 +45,14 @@ def find_published_brief(request: Request, kind: type[B], public_id: str) -> B:
 def find_brief_to_write(request: Request, kind: type[B], public_id: str) -> B:
     """Return a brief that this reader may change; without an id, a new one."""
     found = find_brief(request, kind, public_id) if public_id else kind(jurisdiction=request.jurisdiction)
-    require(policies.can_change_line(request.actor, found))
+    require(actions.BRIEF_WORKFLOW.can_change(request.actor, found))
     return found
 
 
 def show_brief(request: Request, brief: Brief, template: str, **more: Any) -> HttpResponse:
     """Show the page of a brief around the template of its kind."""
-    more["may_change"] = policies.can_change_line(request.actor, brief)
+    more["buttons"] = buttons = PAGES.offer(request, brief)
+    more["may_change"] = "change" in buttons.urls
     more["description"] = f"{brief.PLURAL}: {brief} ({request.jurisdiction.name})"
     more.setdefault("table", f"{brief.list_url.rstrip('/')}.csv")
     mark = record.about(brief.urn) if brief.is_public else None
@@ -79,31 +78,23 @@ def answer_brief_form(request: Request, form: BriefForm, action: Callable[..., B
 def download_brief_text(request: Request, noun: str, public_id: str) -> HttpResponse:
     """Hand over the text that the record cites, as it was hashed."""
     brief = find_published_brief(request, list_kinds()[noun], public_id)
-    return answer_file("json", f"{noun}-{public_id}", write_line_text(brief)[0])
+    return answer_file("json", f"{noun}-{public_id}", brief.write_text()[0])
 
 
-@login_required
-@require_POST
-def publish_brief(request: Request, noun: str, public_id: str) -> HttpResponse:
-    """Put a brief in its public list."""
-    brief = find_brief(request, list_kinds()[noun], public_id)
-    with showing_refusals(request):
-        actions.publish_brief(brief=brief, actor=request.actor, at=now())
-        messages.success(request, _("Everybody can read it now."))
-    return redirect(brief)
+def _find_by_noun(request: Request, noun: str, public_id: str) -> Brief:
+    return find_brief(request, list_kinds()[noun], public_id)
+
+
+PAGES = WorkflowPages(
+    actions.BRIEF_WORKFLOW, _find_by_noun, lambda request, noun, public_id: f"/{request.jurisdiction.slug}/{noun}/"
+)
 
 
 @login_required
 def remove_brief(request: Request, noun: str, public_id: str) -> HttpResponse:
-    """Delete a draft, or withdraw what is public, after asking."""
-    brief = find_brief_to_write(request, list_kinds()[noun], public_id)
-    back = _back_to_brief(brief)
-    if not brief.is_public:
-        delete = partial(actions.delete_brief, brief=brief)
-        return ask_to_delete(request, delete, name=brief, back=back, then=brief.list_url)
-    form, save, title = RefusableForm(posted(request)), partial(actions.withdraw_brief, brief=brief), _("Withdraw")
-    form.fields["reason"] = reason_field()
-    return answer_form(request, form, save, title=title, lede=brief, button=title, is_danger=True, back=back)
+    """Delete a draft, or withdraw what is public, at the one address that was released for both."""
+    step = PAGES.withdraw if _find_by_noun(request, noun, public_id).is_public else PAGES.delete
+    return step(request, noun, public_id)
 
 
 def _back_to_brief(brief: Brief) -> Link:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
@@ -16,33 +16,59 @@ from tequio.catalogue.inventory.models import Appraisal, Attribute, Holding, Lin
 from tequio.catalogue.inventory.vocab import CHECKS, DEFAULT_ATTRIBUTES, LONGEST_TEXT, Result
 from tequio.catalogue.vocab import State
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import YES, Decision, Refused, require
 from tequio.kit.text import fold, tidy
+from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
-
-L = TypeVar("L", bound=Line)
+from tequio.record.actions import audit
 
 
-@transaction.atomic
-def draft_line(
-    *, kind: type[L], jurisdiction: Jurisdiction, values: Mapping[str, Any], actor: Actor, at: datetime
-) -> L:
-    """Write down a line, private until it is published.
+class LineWorkflow(Workflow[Line]):
+    """The life of a line of any kind; `draft` is told its `kind`."""
 
-    `values` are the fields that its kind has in TOLD. Raises Refused if they cannot be, or if it is there already.
-    """
-    line = kind(jurisdiction=_lock_place(jurisdiction))
-    _fill_line(line, values)
-    require(policies.can_publish_line(actor, line))
-    _check_line(line)
-    _check_unique(line)
-    line.save()
-    audit(events.LineDrafted(tenant=jurisdiction.urn, subject=line.urn, after={"line": str(line)}), actor=actor, at=at)
-    return line
+    model = Line
+    drafted, deleted = events.LineDrafted, events.LineDeleted
+    published, corrected, withdrawn = events.LinePublished, events.LineCorrected, events.LineWithdrawn
+
+    def can_keep(self, actor: Actor, item: Line) -> Decision:
+        return (policies.can_keep_line if item.pk else policies.can_publish_line)(actor, item)
+
+    def can_draft(self, actor: Actor, item: Line) -> Decision:
+        # Who keeps these two depends on the institution that they will name: it is asked once they are filled.
+        return YES if isinstance(item, Holding | Appraisal) else self.can_keep(actor, item)
+
+    def can_publish(self, actor: Actor, item: Line) -> Decision:
+        return super().can_publish(actor, item) and policies.can_publish_line(actor, item)
+
+    def can_restore(self, actor: Actor, item: Line) -> Decision:
+        allowed = super().can_restore(actor, item)
+        return allowed and policies.can_review_version(actor, item.version) if isinstance(item, Appraisal) else allowed
+
+    def fill(self, item: Line, values: Mapping[str, Any], at: datetime) -> None:
+        """Take the fields that its kind has in TOLD. Raises Refused if they cannot be, or if it is there already."""
+        before = item.public_data if item.pk else None
+        if not item.pk:
+            _lock_place(item.jurisdiction)
+        _fill_line(item, values)
+        if item.public_data != before:
+            _check_line(item, before)
+            _check_unique(item)
+
+    def check_return(self, item: Line, at: datetime) -> None:
+        _check_unique(item)
+
+    def prepare(self, item: Line, step: str, actor: Actor, at: datetime) -> None:
+        if step == "restore":
+            _lock_place(item.jurisdiction)
+            _check_unique(item)  # again, now that nobody can write its double
+
+    def follow(self, item: Line, actor: Actor, at: datetime) -> None:
+        if isinstance(item, Holding) and item.stands:
+            follow_holding(holding=item, actor=actor, at=at)
+
+
+WORKFLOW = LineWorkflow()
 
 
 @transaction.atomic
@@ -83,64 +109,6 @@ def adopt_attributes(*, jurisdiction: Jurisdiction, actor: Actor, at: datetime) 
 
 
 @transaction.atomic
-def change_line(
-    *, line: L, values: Mapping[str, Any], reason: str = "", revision: int | None = None, actor: Actor, at: datetime
-) -> L:
-    """Change a line; once it is public, with a reason that is published. A reason alone changes nothing.
-
-    Raises Refused if somebody else saved since `revision`, or without the reason.
-    """
-    line = _lock_line(line)
-    require(policies.can_change_line(actor, line))
-    before = line.public_data
-    _fill_line(line, values)
-    require(policies.can_keep_line(actor, line))
-    if line.public_data == before:
-        return line
-    if revision not in (None, line.revision):
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    _check_line(line, before)
-    _check_unique(line)
-    line.reason = take_reason(reason) if line.is_public else ""
-    line.revision += 1
-    line.save()
-    if line.is_public:
-        text, why = queries.write_line_text(line)[1], hash_text(line.reason)
-        record(events.LineCorrected(**_fact_fields(line), text=text, why=why), actor=actor, at=at)
-    else:
-        trace = events.LineDrafted(tenant=line.jurisdiction.urn, subject=line.urn, after={"line": str(line)})
-        audit(trace, actor=actor, at=at)
-    if isinstance(line, Holding) and line.is_public:
-        follow_holding(holding=line, actor=actor, at=at)
-    return line
-
-
-@transaction.atomic
-def delete_line(*, line: Line, actor: Actor, at: datetime) -> None:
-    """Delete a line that was never public."""
-    line = _lock_line(line)
-    require(policies.can_delete_line(actor, line))
-    trace = events.LineDeleted(tenant=line.jurisdiction.urn, subject=line.urn, before={"line": str(line)})
-    line.delete()
-    audit(trace, actor=actor, at=at)
-
-
-@transaction.atomic
-def publish_line(*, line: L, actor: Actor, at: datetime) -> L:
-    """Put a line in its public list; data that do not exist, among the missing too. Once more changes nothing."""
-    line = _lock_line(line)
-    require(policies.can_publish_line(actor, line))
-    if line.state == State.PUBLISHED:
-        return line
-    line.state = State.PUBLISHED
-    line.save()
-    record(events.LinePublished(**_fact_fields(line), text=queries.write_line_text(line)[1]), actor=actor, at=at)
-    if isinstance(line, Holding):
-        follow_holding(holding=line, actor=actor, at=at)
-    return line
-
-
-@transaction.atomic
 def settle_drafts(*, drafts: Sequence[Line], is_deleting: bool = False, actor: Actor, at: datetime) -> None:
     """Publish some drafts of one place, or delete them: all or none. Each states its own fact."""
     if not drafts:
@@ -148,38 +116,16 @@ def settle_drafts(*, drafts: Sequence[Line], is_deleting: bool = False, actor: A
     require(policies.can_keep_line(actor, drafts[0]))
     for line in drafts:
         if is_deleting:
-            delete_line(line=line, actor=actor, at=at)
+            WORKFLOW.delete(item=line, actor=actor, at=at)
         else:
-            publish_line(line=line, actor=actor, at=at)
+            WORKFLOW.publish(item=line, actor=actor, at=at)
     place = drafts[0].jurisdiction.urn
     audit(events.DraftsSettled(tenant=place, subject=place, lines=len(drafts)), actor=actor, at=at)
-
-
-@transaction.atomic
-def withdraw_line(*, line: L, reason: str, actor: Actor, at: datetime) -> L:
-    """Take a line from its public list; its page stays, with the reason. Once more changes nothing."""
-    line = _lock_line(line)
-    require(policies.can_withdraw_line(actor, line))
-    if line.state == State.WITHDRAWN:
-        return line
-    line.state, line.reason = State.WITHDRAWN, take_reason(reason)
-    line.save()
-    record(events.LineWithdrawn(**_fact_fields(line), why=hash_text(line.reason)), actor=actor, at=at)
-    return line
 
 
 def _lock_place(jurisdiction: Jurisdiction) -> Jurisdiction:
     """Make those who write new lines in a place take turns, so that none is written twice."""
     return lock_row(Jurisdiction.objects, jurisdiction.pk, no_key=True)
-
-
-def _lock_line(line: L) -> L:
-    found: L = lock_row(type(line).objects, line.pk)
-    return found
-
-
-def _fact_fields(line: Line) -> dict[str, Any]:
-    return {"tenant": line.jurisdiction.urn, "subject": line.urn, "kind": line.kind}
 
 
 def _fill_line(line: Line, values: Mapping[str, Any]) -> None:

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.db import transaction
 
-from tequio.catalogue.inventory import events, queries
+from tequio.catalogue.inventory import events
 from tequio.catalogue.inventory.models import Holding, Phase, Strategy, Want
 from tequio.catalogue.vocab import LONGEST_LINE, State
 from tequio.kit.actor import Actor
@@ -35,7 +35,7 @@ def pass_on_line(*, line: Holding | Strategy | Phase, bequest: Bequest, actor: A
     row.save()
     about: dict[str, Any] = {"tenant": row.jurisdiction.urn, "subject": row.urn}
     if row.is_public:
-        about |= {"kind": row.kind, "text": queries.write_line_text(row)[1], "why": hash_text(row.reason)}
+        about |= {"kind": row.kind, "text": row.write_text()[1], "why": hash_text(row.reason)}
         record(events.LinePassedOn(**about, thing=row.urn, **bequest.cited), actor=actor, at=at)
     else:
         audit(events.LineDrafted(**about, after=bequest.cited), actor=actor, at=at)

@@ -10,7 +10,7 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.inventory import events, policies, queries
-from tequio.catalogue.inventory.actions.lines import change_line
+from tequio.catalogue.inventory.actions.lines import WORKFLOW
 from tequio.catalogue.inventory.models import Holding, Support, Want
 from tequio.catalogue.inventory.vocab import LONGEST_TEXT, LONGEST_WANT, RULINGS, Outcome
 from tequio.catalogue.models import Dataset
@@ -123,7 +123,7 @@ def answer_want(
         contributions.answer_point(point=point, ruling=RULINGS[Outcome(outcome)], text=want.answer, actor=actor, at=at)
     if want.holding and dataset:
         values = {"exists": True, "dataset": dataset}
-        change_line(line=want.holding, values=values, reason=want.answer, actor=actor, at=at)
+        WORKFLOW.change(item=want.holding, values=values, reason=want.answer, actor=actor, at=at)
     fact = events.WantAnswered(
         tenant=want.jurisdiction.urn,
         subject=want.urn,

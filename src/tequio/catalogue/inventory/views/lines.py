@@ -13,7 +13,6 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from tequio.catalogue.forms.datasets import ReasonForm
 from tequio.catalogue.inventory import actions, forms, policies, queries
 from tequio.catalogue.inventory.lists import LISTS, list_terms
 from tequio.catalogue.inventory.models import LINES, Appraisal, Holding, Line
@@ -25,9 +24,10 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import posted, showing_refusals
+from tequio.web.forms import posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages, link_to
 from tequio.web.ways import Link
 
 
@@ -41,7 +41,7 @@ def show_line(request: Request, noun: str, public_id: str) -> HttpResponse:
         line=line,
         back=LISTS[type(line)].link(request),
         terms=list_terms(line),
-        may_change=policies.can_change_line(request.actor, line),
+        buttons=PAGES.offer(request, line),
         mark=record.about(line.urn) if line.is_public else None,
     )
 
@@ -52,7 +52,7 @@ def download_line_text(request: Request, noun: str, public_id: str) -> HttpRespo
     line = _find_line(request, noun, public_id)
     if not line.is_public:
         raise Http404
-    return answer_file("json", f"{noun}-{public_id}", queries.write_line_text(line)[0])
+    return answer_file("json", f"{noun}-{public_id}", line.write_text()[0])
 
 
 @login_required
@@ -64,7 +64,7 @@ def draft_line(request: Request, kind: type[Line], title: Any) -> HttpResponse:
     if isinstance(line, Holding) and not coordinates(actor, place):
         line.institution = cast(Officer, actor).office.institution
     form = forms.LineForm(posted(request), line=line, actor=actor)
-    save = partial(actions.draft_line, kind=kind, jurisdiction=place)
+    save = partial(actions.WORKFLOW.draft, kind=kind, jurisdiction=place)
     done = _("The draft was saved.")
     return answer_form(request, form, save, title=title, back=listing.link(request), done=done, then=redirect)
 
@@ -80,7 +80,7 @@ def review_version(request: Request, public_id: str, number: str) -> HttpRespons
     return answer_form(
         request,
         forms.AppraisalForm(posted(request), line=line, actor=actor),
-        partial(actions.draft_line, kind=Appraisal, jurisdiction=place),
+        partial(actions.WORKFLOW.draft, kind=Appraisal, jurisdiction=place),
         title=_("Review the quality"),
         lede=_("Your review will be public, in the name of your institution. Do not copy personal data into it."),
         back=Link(version, version.get_absolute_url()),
@@ -93,7 +93,7 @@ def review_version(request: Request, public_id: str, number: str) -> HttpRespons
 def change_line(request: Request, noun: str, public_id: str) -> HttpResponse:
     """Change or correct a line."""
     line = _find_line(request, noun, public_id)
-    require(policies.can_change_line(request.actor, line))
+    require(actions.WORKFLOW.can_change(request.actor, line))
     written = forms.AppraisalForm if isinstance(line, Appraisal) else forms.LineForm
     form = written(posted(request), line=line, actor=request.actor)
 
@@ -103,39 +103,8 @@ def change_line(request: Request, noun: str, public_id: str) -> HttpResponse:
         messages.success(request, _("There were no changes to save.") if is_same else _("The change was saved."))
         return redirect(saved)
 
-    save, back = partial(actions.change_line, line=line), _back_to_line(line)
+    save, back = partial(actions.WORKFLOW.change, item=line), link_to(line)
     return answer_form(request, form, save, title=_("Correct"), lede=line, back=back, then=confirm_line)
-
-
-@login_required
-def delete_line(request: Request, noun: str, public_id: str) -> HttpResponse:
-    """Delete a line that was never public, after asking."""
-    line = _find_line(request, noun, public_id)
-    require(policies.can_delete_line(request.actor, line))
-    delete, listed = partial(actions.delete_line, line=line), LISTS[type(line)].link(request).url
-    return ask_to_delete(request, delete, name=line, back=_back_to_line(line), then=listed)
-
-
-@login_required
-@require_POST
-def publish_line(request: Request, noun: str, public_id: str) -> HttpResponse:
-    """Put a line in its public list."""
-    line = _find_line(request, noun, public_id)
-    with showing_refusals(request):
-        actions.publish_line(line=line, actor=request.actor, at=now())
-        messages.success(request, _("Everybody can read it now."))
-    return redirect(LISTS[type(line)].link(request).url)
-
-
-@login_required
-def withdraw_line(request: Request, noun: str, public_id: str) -> HttpResponse:
-    """Take a line from its public list."""
-    line = _find_line(request, noun, public_id)
-    require(policies.can_withdraw_line(request.actor, line))
-    form, save = ReasonForm(posted(request)), partial(actions.withdraw_line, line=line)
-    title, done = _("Withdraw"), _("It was withdrawn, and its page says why.")
-    told: dict[str, Any] = {"title": title, "lede": line, "button": title, "is_danger": True}
-    return answer_form(request, form, save, back=_back_to_line(line), done=done, **told)
 
 
 @login_required
@@ -195,12 +164,13 @@ def adopt_attributes(request: Request) -> HttpResponse:
     return redirect("catalogue:attributes", request.jurisdiction.slug)
 
 
-def _back_to_line(line: Line) -> Link:
-    return Link(line, line.get_absolute_url())
-
-
 def _find_line(request: Request, noun: str, public_id: str) -> Line:
     found: Line = get_object_or_404(
         queries.lines_for(request.actor, request.jurisdiction, LINES[noun]), public_id=public_id
     )
     return found
+
+
+PAGES = WorkflowPages(
+    actions.WORKFLOW, _find_line, lambda request, noun, public_id: LISTS[LINES[noun]].link(request).url
+)

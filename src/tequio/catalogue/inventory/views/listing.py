@@ -11,6 +11,7 @@ from django.views.decorators.http import require_safe
 from tequio.catalogue.inventory import policies, queries
 from tequio.catalogue.inventory.lists import LISTS, SUMS, list_terms
 from tequio.catalogue.inventory.models import Appraisal, Attribute, Holding, Line, Phase
+from tequio.catalogue.inventory.views.lines import PAGES
 from tequio.catalogue.inventory.vocab import DEFAULT_ATTRIBUTES
 from tequio.catalogue.views.asked import find_dataset
 from tequio.catalogue.vocab import State
@@ -31,6 +32,7 @@ def show_lines(request: Request, kind: type[Line]) -> HttpResponse:
     if kind is Phase:
         strategy = queries.strategy_for(request.actor, request.jurisdiction)
         more |= {"strategy": strategy, "terms": list_terms(strategy) if strategy else ()}
+        more["steps"] = strategy and PAGES.offer(request, strategy)
         more["orphans"] = seen.filter(institution=None).order_by("starts_on")
         return show_list(request, listing, "catalogue/inventory/strategy.html", **more)
     return show_list(request, listing, "catalogue/inventory/lines.html", **more)
