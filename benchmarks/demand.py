@@ -96,7 +96,7 @@ def work(size: int) -> dict[str, float]:
         patch.object(actions, "keep_rows", lambda **all: measure("lock", lambda: keep(**all))),
     ):
         measure("import", lambda: intake.read_import(tasks.queue_import(jurisdiction=place, file=sent, **by)))
-    report = actions.publish_report(report=measure("rank", lambda: worlds.draft(world, now())), **by)
+    report = actions.WORKFLOW.publish(item=measure("rank", lambda: worlds.draft(world, now())), **by)
     assert report.tallies.all()[0].received == size
     measure("suggest", lambda: counting.survey_topics(counting.find_rules(place)))
     spent["MB"] = resource.getrusage(resource.RUSAGE_SELF).ru_maxrss / 1024

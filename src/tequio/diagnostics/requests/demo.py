@@ -35,7 +35,7 @@ def tell_requests(plan: ActionPlan, told: _Told, who: _Told) -> None:
     report = actions.save_report(jurisdiction=place, title=told["title"], caveat=told["caveat"], counted=counted, **who)
     keys = dict(report.tallies.values_list("institution__name", "institution"))
     actions.set_staff(report=report, staff={keys[name]: Decimal(count) for name, count in told["staff"].items()}, **who)
-    actions.publish_report(report=report, **who)
+    actions.WORKFLOW.publish(item=report, **who)
 
 
 def _invent_rows(told: _Told, first: date, last: date) -> Iterator[list[Any]]:

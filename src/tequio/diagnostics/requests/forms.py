@@ -190,12 +190,6 @@ class StaffForm(RefusableForm):
         return {"reason": said.pop("reason", ""), "staff": {int(name[1:]): count for name, count in said.items()}}
 
 
-class WithdrawalForm(RefusableForm):
-    """Why a report is withdrawn."""
-
-    reason = reason_field()
-
-
 class RankingSearch(forms.Form):
     """Whose ranking is read; a wrong value asks for that of all."""
 

@@ -16,9 +16,8 @@ from tequio.diagnostics.requests.vocab import MOVING, Cause, Failure, ReportStat
 from tequio.diagnostics.vocab import LONGEST_LINE, LONGEST_TOPIC
 from tequio.kit import ids, secret
 from tequio.kit.route import make_slug
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Institution, Jurisdiction, Publishable
 from tequio.plans.models import Commitment
-from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
@@ -145,10 +144,12 @@ class RequestTopic(models.Model):
         return self.name
 
 
-class RequestReport(models.Model):
+class RequestReport(Publishable):
     """The ranking and the load of one period, as they were counted. Later imports change nothing of it."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "diagnostics:{}_request_report"
+    TOLD = ("title", "starts_on", "ends_on", "caveat", "topics")
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="request_reports")
     title = models.CharField(max_length=LONGEST_LINE)
     starts_on = models.DateField()
@@ -157,13 +158,9 @@ class RequestReport(models.Model):
     # Each topic as it was then: name, words, is_suggested.
     topics = models.JSONField(default=list)
     state = models.CharField(max_length=10, choices=ReportState.choices, default=ReportState.DRAFT)
-    reason = models.TextField(blank=True)
 
     class Meta:
         ordering = ["-ends_on", "starts_on", "-pk"]
-
-    def __str__(self) -> str:
-        return self.title
 
     def get_absolute_url(self) -> str:
         return reverse("diagnostics:request_report", args=[self.jurisdiction.slug, self.public_id, self.slug])
@@ -173,12 +170,8 @@ class RequestReport(models.Model):
         return make_slug(self.title) or "informe"
 
     @property
-    def urn(self) -> str:
-        return record.urn("demand", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != ReportState.DRAFT
+    def urn_kind(self) -> str:
+        return "demand"
 
 
 class RequestTally(models.Model):

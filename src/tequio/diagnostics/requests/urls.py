@@ -29,7 +29,7 @@ urlpatterns = [
     re_path(rf"{_ALL}{_ID}/(?P<table>temas|carga)\.(?P<shape>csv|json)$", reports.download_table, name="request_table"),
     re_path(rf"{_ALL}{_ID}/corregir/$", reports.save_report, name="change_request_report"),
     re_path(rf"{_ALL}{_ID}/personal/$", reports.set_staff, name="request_staff"),
-    re_path(rf"{_ALL}{_ID}/publicar/$", reports.publish_report, name="publish_request_report"),
-    re_path(rf"{_ALL}{_ID}/retirar/$", reports.withdraw_report, name="withdraw_request_report"),
-    re_path(rf"{_ALL}{_ID}/eliminar/$", reports.delete_report, name="delete_request_report"),
+    re_path(rf"{_ALL}{_ID}/publicar/$", reports.PAGES.publish, name="publish_request_report"),
+    re_path(rf"{_ALL}{_ID}/retirar/$", reports.PAGES.withdraw, name="withdraw_request_report"),
+    re_path(rf"{_ALL}{_ID}/eliminar/$", reports.PAGES.delete, name="delete_request_report"),
 ]

@@ -17,5 +17,5 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.request_import = bring(world, at, rows)
     world.request_topic = name_topic(world, at, "Sueldos", is_suggested=True)
     world.demand_draft = draft(world, at, title="Solicitudes por revisar")
-    report, staff = actions.publish_report(report=draft(world, at), **by), {world.institutions.culture.pk: Decimal(3)}
+    report, staff = actions.WORKFLOW.publish(item=draft(world, at), **by), {world.institutions.culture.pk: Decimal(3)}
     world.demand = actions.set_staff(report=report, staff=staff, reason="Faltaba el personal.", **by)

@@ -64,13 +64,13 @@ def test_requests_count_for_no_commitment_or_institution_of_another_place(db, at
         actions.decide_addressees(jurisdiction=world.jurisdiction, decisions=decisions, actor=world.coordination, at=at)
 
 
-def test_a_report_has_a_title_and_does_not_return_once_withdrawn(world, at):
+def test_a_report_has_a_title_and_once_withdrawn_returns_only_with_a_reason(world, at):
     report = published(world, at, {"Agua": 1})
     with refused("Write something", "title"):
         draft(world, at, title=" ")
-    actions.withdraw_report(report=report, reason="Faltó un archivo.", **world.by)
-    with denied("This report was withdrawn"):
-        actions.publish_report(report=report, **world.by)
+    actions.WORKFLOW.withdraw(item=report, reason="Faltó un archivo.", **world.by)
+    with denied("This was withdrawn"):
+        actions.WORKFLOW.publish(item=report, **world.by)
 
 
 def test_an_export_that_names_too_many_institutions_is_not_taken(world, at, monkeypatch):

@@ -14,7 +14,7 @@ from typing import Any
 import pytest
 from cryptography.fernet import InvalidToken
 
-from tequio.diagnostics.requests import actions, forms, intake, lists, policies, sealing, tasks, vocab
+from tequio.diagnostics.requests import actions, forms, intake, lists, sealing, tasks, vocab
 from tequio.diagnostics.requests.actions import importing
 from tequio.diagnostics.requests.imports.rows import RowReader
 from tequio.diagnostics.requests.models import (
@@ -218,7 +218,7 @@ def test_a_public_report_cites_each_change_and_a_draft_is_found_nowhere(world: S
     hidden, source = draft(world, at), reports.findable_reports()
     both, by = [report.urn, hidden.urn], world.by | {"report": report}
     for _twice in range(2):
-        actions.publish_report(**by)
+        actions.WORKFLOW.publish(item=report, **world.by)
         actions.save_report(jurisdiction=place, title=report.title, counted=None, **by)
         actions.set_staff(staff={culture.pk: Decimal(4)}, reason="Faltaba.", **by)
     text, digest = reports.write_text(report)
@@ -238,8 +238,8 @@ def test_a_public_report_cites_each_change_and_a_draft_is_found_nowhere(world: S
         (
             reports.reports_for(world.coordination, elsewhere()),
             reports.rank_topics(elsewhere()),
-            policies.can_delete_report(world.coordination, report),
-            policies.can_withdraw_report(world.coordination, hidden),
+            actions.WORKFLOW.can_delete(world.coordination, report),
+            actions.WORKFLOW.can_withdraw(world.coordination, hidden),
         )
     )
     for days, first in ((-1, report), (1, hidden)):
@@ -254,8 +254,8 @@ def test_a_public_report_cites_each_change_and_a_draft_is_found_nowhere(world: S
             {"title": "Otro", "starts_on": "2019", "ends_on": "12/06/2023", "again": again}, place, hidden
         )
         assert (form.is_valid(), bool(form.arguments["counted"])) == (True, again)
-    actions.delete_report(report=hidden, **world.by)
-    actions.withdraw_report(reason="Sobra.", **by)
+    actions.WORKFLOW.delete(item=hidden, **world.by)
+    actions.WORKFLOW.withdraw(item=report, reason="Sobra.", **world.by)
     assert (RequestReport.objects.get().reason, last_fact(report)[1], [*source.every(), *source.read(both)]) == (
         "Sobra.",
         {"why": hash_text("Sobra.")},
@@ -275,8 +275,8 @@ def test_nobody_but_the_coordination_works_on_them(world: SimpleNamespace, at: d
         (actions.decide_addressees, place | {"decisions": {}}),
         (actions.save_report, place | {"title": "Otro", "counted": None}),
         (actions.set_staff, public | {"staff": {}}),
-        (actions.withdraw_report, public | {"reason": "No."}),
-        (actions.delete_report, {"report": draft(world, at)}),
+        (actions.WORKFLOW.withdraw, {"item": public["report"], "reason": "No."}),
+        (actions.WORKFLOW.delete, {"item": draft(world, at)}),
     ):
         with denied("Only the coordination"):
             act(**said, actor=world.liaison, at=at)

@@ -114,7 +114,7 @@ def test_planted_identities_reach_nothing(
         worker.drain()
     batch = RequestImport.objects.get()
     name_topic(world, at, "Sueldos")
-    report = actions.publish_report(report=draft(world, at), **world.by)
+    report = actions.WORKFLOW.publish(item=draft(world, at), **world.by)
     below = ("preparar/", "instituciones/", f"{report.public_id}/temas.csv", f"{report.public_id}/carga.json")
     urls = [
         batch.get_absolute_url(),

@@ -143,7 +143,7 @@ def test_a_report_tells_no_small_count_and_changes_only_with_a_reason(
     )
     own = html.fromstring(Client().get(page, {"institucion": world.institutions.participation.public_id}).text)
     assert own.xpath("string(//*[@class='bars']//td)") == "≈25"
-    actions.withdraw_report(report=report, reason="Se repite.", **world.by)
+    actions.WORKFLOW.withdraw(item=report, reason="Se repite.", **world.by)
     assert rank_topics(place) == []
 
 

@@ -97,4 +97,4 @@ def published(world: SimpleNamespace, at: datetime, counts: Mapping[str, int]) -
         name_topic(world, at, name)
     today = str(world.jurisdiction.day_of(at))
     bring(world, at, [row for name, many in counts.items() for row in make_rows(many, name, day=today)])
-    return actions.publish_report(report=draft(world, at), actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=draft(world, at), actor=world.coordination, at=at)

@@ -9,11 +9,9 @@ from tequio.diagnostics.requests.actions.importing import (
     undo_import,
 )
 from tequio.diagnostics.requests.actions.reports import (
-    delete_report,
-    publish_report,
+    WORKFLOW,
     save_report,
     set_staff,
-    withdraw_report,
 )
 from tequio.diagnostics.requests.actions.sorting import (
     decide_addressees,
@@ -24,20 +22,18 @@ from tequio.diagnostics.requests.actions.sorting import (
 )
 
 __all__ = [
+    "WORKFLOW",
     "begin_reading",
     "clear_rows",
     "decide_addressees",
-    "delete_report",
     "dismiss_suggestion",
     "end_import",
     "extend_vocabulary",
     "keep_rows",
     "open_import",
-    "publish_report",
     "remove_topic",
     "save_report",
     "save_topic",
     "set_staff",
     "undo_import",
-    "withdraw_report",
 ]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import datetime
 from decimal import Decimal
 
@@ -12,16 +12,37 @@ from django.utils.translation import gettext as _
 from tequio.diagnostics.requests import events, policies
 from tequio.diagnostics.requests.models import RequestReport, RequestTally
 from tequio.diagnostics.requests.queries.counting import PeriodCount
-from tequio.diagnostics.requests.queries.reports import every_report, write_text
-from tequio.diagnostics.requests.vocab import ReportState
+from tequio.diagnostics.requests.queries.reports import write_text
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
-from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
+
+
+class ReportWorkflow(Workflow[RequestReport]):
+    """The life of a report; `save_report` and `set_staff` write it."""
+
+    model = RequestReport
+    drafted, deleted = events.RequestReportDrafted, events.RequestReportDeleted
+    published, corrected = events.RequestReportPublished, events.RequestReportCorrected
+    withdrawn = events.RequestReportWithdrawn
+
+    def can_keep(self, actor: Actor, item: RequestReport) -> Decision:
+        return policies.can_keep_requests(actor, item.jurisdiction_id)
+
+    def hash_words(self, item: RequestReport) -> str:
+        return write_text(item)[1]
+
+    def list_warnings(self, item: RequestReport, step: str) -> Iterator[str]:
+        if step == "publish":
+            yield _(
+                "Everybody will be able to read its figures, its topics and each topic's words. Each later change "
+                "needs a reason."
+            )
+
+
+WORKFLOW = ReportWorkflow()
 
 
 @transaction.atomic
@@ -37,8 +58,8 @@ def save_report(
     at: datetime,
 ) -> RequestReport:
     """Draft a report of what `count_period` counted, or change one; without a count, its figures stay."""
-    report = _lock_report(report) if report else RequestReport(jurisdiction=jurisdiction)
-    require(policies.can_change_report(actor, report))
+    report = WORKFLOW.lock(report) if report else RequestReport(jurisdiction=jurisdiction)
+    require(WORKFLOW.can_change(actor, report))
     before = write_text(report)[1] if report.pk else ""
     report.title, report.caveat = tidy(title), tidy(caveat)
     if not report.title:
@@ -50,7 +71,7 @@ def save_report(
         _replace_tallies(report, counted)
     if (text := write_text(report)[1]) == before:
         return report
-    return _state_report(report, text, reason, actor, at)
+    return WORKFLOW.save_revision(report, reason, None, actor, at, text=text)
 
 
 @transaction.atomic
@@ -58,59 +79,15 @@ def set_staff(
     *, report: RequestReport, staff: Mapping[int, Decimal | None], reason: str = "", actor: Actor, at: datetime
 ) -> RequestReport:
     """Say how many people answered requests in the period of a report, by the key of each institution (R161)."""
-    report = _lock_report(report)
-    require(policies.can_change_report(actor, report))
+    report = WORKFLOW.lock(report)
+    require(WORKFLOW.can_change(actor, report))
     before, tallies = write_text(report)[1], list(report.tallies.filter(institution__in=list(staff)))
     for one in tallies:
         one.staff = staff[one.institution_id or 0]
     RequestTally.objects.bulk_update(tallies, ["staff"])
     if (text := write_text(report)[1]) == before:
         return report
-    return _state_report(report, text, reason, actor, at)
-
-
-@transaction.atomic
-def publish_report(*, report: RequestReport, actor: Actor, at: datetime) -> RequestReport:
-    """Make a report public, as it was counted. Once more changes nothing."""
-    report = _lock_report(report)
-    require(policies.can_change_report(actor, report))
-    if report.is_public:
-        return report
-    report.state = ReportState.PUBLISHED
-    report.save()
-    fact = events.RequestReportPublished(tenant=report.jurisdiction.urn, subject=report.urn, text=write_text(report)[1])
-    record(fact, actor=actor, at=at)
-    return report
-
-
-@transaction.atomic
-def withdraw_report(*, report: RequestReport, reason: str, actor: Actor, at: datetime) -> RequestReport:
-    """Take a report from the public list; its page stays, with the reason."""
-    report = _lock_report(report)
-    require(policies.can_withdraw_report(actor, report))
-    report.state, report.reason = ReportState.WITHDRAWN, take_reason(reason)
-    report.save()
-    why = hash_text(report.reason)
-    record(
-        events.RequestReportWithdrawn(tenant=report.jurisdiction.urn, subject=report.urn, why=why), actor=actor, at=at
-    )
-    return report
-
-
-@transaction.atomic
-def delete_report(*, report: RequestReport, actor: Actor, at: datetime) -> None:
-    """Delete a report that was never public; the requests stay."""
-    report = _lock_report(report)
-    require(policies.can_delete_report(actor, report))
-    trace = events.RequestReportDeleted(
-        tenant=report.jurisdiction.urn, subject=report.urn, before={"title": report.title}
-    )
-    report.delete()
-    audit(trace, actor=actor, at=at)
-
-
-def _lock_report(report: RequestReport) -> RequestReport:
-    return lock_row(every_report(), report.pk)
+    return WORKFLOW.save_revision(report, reason, None, actor, at, text=text)
 
 
 def _replace_tallies(report: RequestReport, counted: PeriodCount) -> None:
@@ -125,15 +102,3 @@ def _replace_tallies(report: RequestReport, counted: PeriodCount) -> None:
     for one in counted.tallies:
         one.pk, one.report, one.staff = None, report, staff.get(one.institution_id)
     RequestTally.objects.bulk_create(counted.tallies)
-
-
-def _state_report(report: RequestReport, text: str, reason: str, actor: Actor, at: datetime) -> RequestReport:
-    place = report.jurisdiction.urn
-    if report.is_public:
-        report.reason = take_reason(reason)
-        report.save()
-        fact = events.RequestReportCorrected(tenant=place, subject=report.urn, text=text, why=hash_text(report.reason))
-        record(fact, actor=actor, at=at)
-    else:
-        audit(events.RequestReportDrafted(tenant=place, subject=report.urn), actor=actor, at=at)
-    return report

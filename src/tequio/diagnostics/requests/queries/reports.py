@@ -85,7 +85,7 @@ def describe_figures(report: RequestReport) -> list[dict[str, Any]]:
 def write_text(report: RequestReport) -> tuple[str, str]:
     """Return the public text of a report as it is stored, in canonical JSON, and its SHA-256: what its facts cite."""
     report = with_tallies(every_report()).get(pk=report.pk)
-    told = {name: json_value(getattr(report, name)) for name in ("title", "starts_on", "ends_on", "caveat", "topics")}
+    told = {name: json_value(getattr(report, name)) for name in report.TOLD}
     named = {"type": "demand", "id": report.urn, "jurisdiction": report.jurisdiction.urn}
     return encode_document({**named, **told, "figures": describe_figures(report)})
 

@@ -22,10 +22,10 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.bars import make_bars, make_rounded_bars
 from tequio.web.downloads import answer_file, hand_over
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import posted
 from tequio.web.page import canonical, page
-from tequio.web.views.forms import answer_form, ask_to_delete
-from tequio.web.ways import Link
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages, link_to
 
 _MOST_BESIDE = 10  # other periods, and bars of the load
 
@@ -42,7 +42,7 @@ def show_report(request: Request, public_id: str, slug: str) -> HttpResponse:
         others=reports.published_reports()
         .filter(jurisdiction=request.jurisdiction)
         .exclude(pk=report.pk)[:_MOST_BESIDE],
-        may_change=policies.can_change_report(request.actor, report),
+        buttons=PAGES.offer(request, report),
         mark=record.about(report.urn) if report.is_public else None,
         **_draw_figures(request, report),
     )
@@ -94,7 +94,7 @@ def save_report(request: Request, public_id: str = "") -> HttpResponse:
         partial(actions.save_report, jurisdiction=place, report=report),
         title=_("Correct or count again") if report else _("Make the report of a period"),
         warnings=list_warnings(place),
-        back=_link_report(report) if report else link_workbench(request),
+        back=link_to(report) if report else link_workbench(request),
         then=redirect,
     )
 
@@ -105,43 +105,7 @@ def set_staff(request: Request, public_id: str) -> HttpResponse:
     report = _find_changeable(request, public_id)
     form, save = forms.StaffForm(posted(request), report), partial(actions.set_staff, report=report)
     lede = _("How many people answered requests in this period. Half time is 0.5. Leave empty what you do not know.")
-    return answer_form(request, form, save, title=_("People who answer"), lede=lede, back=_link_report(report))
-
-
-@login_required
-def publish_report(request: Request, public_id: str) -> HttpResponse:
-    """Make a report public, after asking."""
-    report, title = _find_changeable(request, public_id), _("Publish the report")
-    form, publish = RefusableForm(posted(request)), partial(actions.publish_report, report=report)
-    lede = _(
-        "Everybody will be able to read its figures, its topics and each topic's words. Each later change needs a "
-        "reason."
-    )
-    return answer_form(request, form, publish, title=title, lede=lede, button=title, back=_link_report(report))
-
-
-@login_required
-def withdraw_report(request: Request, public_id: str) -> HttpResponse:
-    """Take a report from the public list."""
-    report, title = _find_report(request, public_id), _("Withdraw the report")
-    require(policies.can_withdraw_report(request.actor, report))
-    form, withdraw = forms.WithdrawalForm(posted(request)), partial(actions.withdraw_report, report=report)
-    return answer_form(
-        request, form, withdraw, title=title, lede=report, button=title, is_danger=True, back=_link_report(report)
-    )
-
-
-@login_required
-def delete_report(request: Request, public_id: str) -> HttpResponse:
-    """Delete a report that was never public, after asking."""
-    report = _find_report(request, public_id)
-    require(policies.can_delete_report(request.actor, report))
-    delete = partial(actions.delete_report, report=report)
-    return ask_to_delete(request, delete, name=report, back=_link_report(report), then=lists.REPORTS.link(request).url)
-
-
-def _link_report(report: RequestReport) -> Link:
-    return Link(report, report.get_absolute_url())
+    return answer_form(request, form, save, title=_("People who answer"), lede=lede, back=link_to(report))
 
 
 def _find_report(request: Request, public_id: str) -> RequestReport:
@@ -150,5 +114,8 @@ def _find_report(request: Request, public_id: str) -> RequestReport:
 
 def _find_changeable(request: Request, public_id: str) -> RequestReport:
     report = _find_report(request, public_id)
-    require(policies.can_change_report(request.actor, report))
+    require(actions.WORKFLOW.can_change(request.actor, report))
     return report
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, _find_report, lambda request, public_id: lists.REPORTS.link(request).url)
