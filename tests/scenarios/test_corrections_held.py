@@ -12,10 +12,16 @@ from django.core.cache import cache
 
 from tequio.agreements.pacts import actions as pacts
 from tequio.agreements.tests import worlds_pacts
+from tequio.catalogue.inventory import actions as inventory
+from tequio.catalogue.inventory.models import Holding
+from tequio.catalogue.planning import actions as planning
+from tequio.catalogue.tests import worlds_inventory, worlds_planning
 from tequio.config.api import root
 from tequio.diagnostics import actions as diagnostics
 from tequio.diagnostics.models import Diagnosis
+from tequio.diagnostics.requests import actions as requests
 from tequio.diagnostics.tests import worlds as diagnoses
+from tequio.diagnostics.tests import worlds_briefs, worlds_requests
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing.models import Instrument
 from tequio.formalities.tests.worlds_signing import scan
@@ -89,6 +95,14 @@ def test_accepts_what_left_and_came_back_and_not_without_a_fact(look: Callable[[
     diagnoses.answer(area.recipients.all()[0], at)
     study = diagnoses.publish(world, area.diagnosis, at)
     things = [(diagnostics.WORKFLOW, study), (diagnostics.WORKFLOW, diagnoses.asking(world, at).diagnosis)]
+    plan = worlds_planning.draft_plan(world, at)
+    worlds_planning.add_line(world, plan, at)
+    things += [
+        (inventory.WORKFLOW, worlds_inventory.publish_line(world, Holding, at, exists=False)),
+        (planning.WORKFLOW, planning.WORKFLOW.publish(item=plan, **by)),
+        (requests.WORKFLOW, worlds_requests.published(world, at, {"Becas": 10})),
+        (briefs := diagnostics.BRIEF_WORKFLOW, briefs.publish(item=worlds_briefs.panorama(world, at), **by)),
+    ]
     assert look() == ""
 
     for flow, item in things:

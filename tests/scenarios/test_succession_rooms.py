@@ -16,7 +16,7 @@ from tequio.catalogue.inventory.models import Holding
 from tequio.catalogue.machines.actions import set_source
 from tequio.catalogue.machines.models import Source, Token
 from tequio.catalogue.planning import actions as planning
-from tequio.catalogue.planning.policies import can_change_plan
+from tequio.catalogue.planning.actions import WORKFLOW as PLAN_WORKFLOW
 from tequio.catalogue.planning.slots import list_plan_duties
 from tequio.catalogue.policies.datasets import can_change_dataset
 from tequio.catalogue.queries.signed import hold_against_record
@@ -56,7 +56,7 @@ TODAY = AT.date()
 # What an office of the successor may do afterwards, and might not before.
 RIGHTS: Mapping[str, Callable[[Any, Any], object]] = {
     "datasets": can_change_dataset,
-    "publication-plans": can_change_plan,
+    "publication-plans": PLAN_WORKFLOW.can_change,
     "practice-calls": lambda who, call: can_run_call(who, call) and not hold_to_record(call).is_altered,
     "practice-sheets": can_keep_sheet,
     "diagnosis-areas": is_comptroller,

@@ -59,7 +59,7 @@ def tell_plan(plan: Any, told: Told, who: Told) -> None:
     for title, month in told["lines"]:
         values = {"title": title, "due_on": date(year, month, 28), "frequency": "annual"}
         planning.save_line(plan=yearly, values=values, **who)
-    planning.publish_plan(plan=yearly, **who)
+    planning.WORKFLOW.publish(item=yearly, **who)
 
 
 def _find_dataset(plan: Any, title: str) -> Dataset:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
 from datetime import date, datetime
 from typing import Any
 
@@ -21,13 +21,77 @@ from tequio.catalogue.vocab import Frequency, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row, reload_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import fold, tidy
+from tequio.people.actions import Workflow
 from tequio.people.models import Institution, Jurisdiction
-from tequio.record.actions import audit, record
+from tequio.record.actions import audit
 
 _COMMON_YEAR = 2023
+
+
+class PublicationPlanWorkflow(Workflow[PublicationPlan]):
+    """The life of a publication plan; `draft_plan` and the actions of its lines write it."""
+
+    model = PublicationPlan
+    drafted, deleted = events.PublicationPlanDrafted, events.PublicationPlanDeleted
+    published, corrected = events.PublicationPlanPublished, events.PublicationPlanCorrected
+    withdrawn = events.PublicationPlanWithdrawn
+
+    def can_keep(self, actor: Actor, item: PublicationPlan) -> Decision:
+        return can_open_data(actor, item.answerer)
+
+    def lock(self, item: PublicationPlan) -> PublicationPlan:
+        return lock_row(PublicationPlan.objects.select_related("jurisdiction", "institution"), item.pk)
+
+    def hash_words(self, item: PublicationPlan) -> str:
+        return queries.write_plan_text(item)[1]
+
+    def describe_facts(self, item: PublicationPlan) -> dict[str, Any]:
+        why = hash_text(item.withdrawal or item.reason)
+        return {"institution": item.institution.urn, "year": str(item.year), "why": why}
+
+    def check_ready(self, item: PublicationPlan, at: datetime) -> None:
+        if not item.lines.exists():
+            raise Refused(None, _("Add at least one dataset before you publish the plan."))
+
+    def check_return(self, item: PublicationPlan, at: datetime) -> None:
+        if PublicationPlan.objects.filter(institution=item.institution, year=item.year, withdrawal="").exists():
+            raise Refused(None, _("This institution has a plan for that year already: open it from the list."))
+
+    def list_warnings(self, item: PublicationPlan, step: str) -> Iterator[Any]:
+        if step == "publish":
+            yield _(
+                "Everybody will see its datasets and dates. After that, it can only be changed with a public reason."
+            )
+        elif step == "withdraw":
+            yield _(
+                "Its page stays, with its datasets and your reason. Another plan can then be written for that year."
+            )
+
+    def prepare(self, item: PublicationPlan, step: str, actor: Actor, at: datetime) -> None:
+        if step == "publish":
+            place = item.jurisdiction
+            item.lines.update(first_due_on=F("due_on"))
+            item.published_on, item.due_on = place.day_of(at), queries.deadline_of(place).day_in(item.year)
+        elif step == "restore":
+            lock_row(Institution.objects.with_unlisted(), item.institution_id)
+            self.check_return(item, at)  # again, now that nobody can begin another
+
+    def save_revision(
+        self, item: PublicationPlan, reason: str, revision: int | None, actor: Actor, at: datetime, **known: Any
+    ) -> PublicationPlan:
+        """State a change: a correction, unless its public text is that of `before`. `removed` names a line."""
+        if item.is_public and (text := self.hash_words(item)) != known.get("before"):
+            day = item.jurisdiction.day_of(at).isoformat()
+            item.corrections.append({"day": day, "reason": take_reason(reason), "removed": known.get("removed", "")})
+            return self._record(events.PublicationPlanCorrected, item, actor, at, text=text)
+        audit(_trace_draft(item), actor=actor, at=at)
+        return item
+
+
+WORKFLOW = PublicationPlanWorkflow()
 
 
 @transaction.atomic
@@ -68,8 +132,8 @@ def save_line(
 
     `values` has due_on, frequency, grounds, and a dataset, a title or both. A reason alone changes nothing.
     """
-    plan = _lock_plan(plan)
-    require(policies.can_change_plan(actor, plan))
+    plan = WORKFLOW.lock(plan)
+    require(WORKFLOW.can_change(actor, plan))
     line = _find_line(plan, line) if line else PlanLine(plan=plan, due_on=values["due_on"])
     before, text = (line.public_data, line.dataset_id), queries.write_plan_text(plan)[1]
     _fill_line(line, values)
@@ -79,27 +143,27 @@ def save_line(
         raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
     line.revision += 1
     line.save()
-    _state_change(plan, text, reason, actor, at)
+    WORKFLOW.save_revision(plan, reason, None, actor, at, before=text)
     return line
 
 
 @transaction.atomic
 def remove_line(*, plan: PublicationPlan, line: PlanLine, reason: str = "", actor: Actor, at: datetime) -> None:
     """Take a line out of a plan; once the plan is public, with a reason that is published."""
-    plan = _lock_plan(plan)
-    require(policies.can_change_plan(actor, plan))
+    plan = WORKFLOW.lock(plan)
+    require(WORKFLOW.can_change(actor, plan))
     line, text = _find_line(plan, line), queries.write_plan_text(plan)[1]
     if plan.is_public and plan.lines.count() == 1:
         raise Refused(None, _("A public plan keeps at least one dataset: add another before you remove this one."))
     line.delete()
-    _state_change(plan, text, reason, actor, at, title=line.title)
+    WORKFLOW.save_revision(plan, reason, None, actor, at, before=text, removed=line.title)
 
 
 @transaction.atomic
 def begin_dataset(*, plan: PublicationPlan, line: PlanLine, actor: Actor, at: datetime) -> Dataset:
     """Describe the dataset of a line that was only planned, so that its first version keeps the line."""
-    plan = _lock_plan(plan)
-    require(policies.can_change_plan(actor, plan))
+    plan = WORKFLOW.lock(plan)
+    require(WORKFLOW.can_change(actor, plan))
     line = _find_line(plan, line)
     if line.dataset:
         return line.dataset
@@ -110,56 +174,6 @@ def begin_dataset(*, plan: PublicationPlan, line: PlanLine, actor: Actor, at: da
     line.save()
     audit(_trace_draft(plan), actor=actor, at=at)
     return dataset
-
-
-@transaction.atomic
-def publish_plan(*, plan: PublicationPlan, actor: Actor, at: datetime) -> PublicationPlan:
-    """Make a plan public. Once more changes nothing."""
-    plan = _lock_plan(plan)
-    require(policies.can_change_plan(actor, plan))
-    if plan.is_public:
-        return plan
-    if not plan.lines.update(first_due_on=F("due_on")):
-        raise Refused(None, _("Add at least one dataset before you publish the plan."))
-    place = plan.jurisdiction
-    plan.published_on, plan.due_on = place.day_of(at), queries.deadline_of(place).day_in(plan.year)
-    plan.save()
-    fact = events.PublicationPlanPublished(
-        tenant=place.urn,
-        subject=plan.urn,
-        institution=plan.institution.urn,
-        year=str(plan.year),
-        text=queries.write_plan_text(plan)[1],
-    )
-    record(fact, actor=actor, at=at)
-    return plan
-
-
-@transaction.atomic
-def withdraw_plan(*, plan: PublicationPlan, reason: str, actor: Actor, at: datetime) -> PublicationPlan:
-    """Take a plan from the list; its page stays, with its lines and the reason. Once more changes nothing."""
-    plan = _lock_plan(plan)
-    require(can_open_data(actor, plan.answerer))
-    if plan.withdrawal:
-        return plan
-    require(policies.can_withdraw_plan(actor, plan))
-    plan.withdrawal = take_reason(reason)
-    plan.save()
-    fact = events.PublicationPlanWithdrawn(
-        tenant=plan.jurisdiction.urn, subject=plan.urn, why=hash_text(plan.withdrawal)
-    )
-    record(fact, actor=actor, at=at)
-    return plan
-
-
-@transaction.atomic
-def delete_plan(*, plan: PublicationPlan, actor: Actor, at: datetime) -> None:
-    """Delete a plan that was never public, with its lines. Its datasets stay."""
-    plan = _lock_plan(plan)
-    require(policies.can_delete_plan(actor, plan))
-    trace = events.PublicationPlanDeleted(tenant=plan.jurisdiction.urn, subject=plan.urn, before={"plan": str(plan)})
-    plan.delete()
-    audit(trace, actor=actor, at=at)
 
 
 @transaction.atomic
@@ -183,11 +197,6 @@ def set_deadline(*, jurisdiction: Jurisdiction, month: int, day: int, actor: Act
     audit(trace, actor=actor, at=at)
 
 
-def _lock_plan(plan: PublicationPlan) -> PublicationPlan:
-    found = PublicationPlan.objects.select_related("jurisdiction", "institution")
-    return lock_row(found, plan.pk)
-
-
 def _find_line(plan: PublicationPlan, line: PlanLine) -> PlanLine:
     if found := plan.lines.filter(pk=line.pk).first():
         return found
@@ -196,19 +205,6 @@ def _find_line(plan: PublicationPlan, line: PlanLine) -> PlanLine:
 
 def _trace_draft(plan: PublicationPlan) -> events.PublicationPlanDrafted:
     return events.PublicationPlanDrafted(tenant=plan.jurisdiction.urn, subject=plan.urn, after={"plan": str(plan)})
-
-
-def _state_change(plan: PublicationPlan, before: str, reason: str, actor: Actor, at: datetime, title: str = "") -> None:
-    """State a change: as a correction if it changes a public text. `title` is that of a line which was removed."""
-    text = queries.write_plan_text(plan)[1]
-    if plan.is_public and text != before:
-        day = plan.jurisdiction.day_of(at).isoformat()
-        plan.corrections.append({"day": day, "reason": take_reason(reason), "removed": title})
-        plan.save()
-        place, why = plan.jurisdiction.urn, hash_text(plan.reason)
-        record(events.PublicationPlanCorrected(tenant=place, subject=plan.urn, text=text, why=why), actor=actor, at=at)
-    else:
-        audit(_trace_draft(plan), actor=actor, at=at)
 
 
 def _cite_dataset(dataset: Dataset | None) -> str:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import Any
 
 from django.db import models
 from django.urls import reverse
@@ -11,11 +12,10 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.planning.events import PublicationPlanPassedOn
 from tequio.catalogue.planning.vocab import BADGES, DEFAULT_DAY, DEFAULT_MONTH, Keeping
-from tequio.catalogue.vocab import LONGEST_LINE, Frequency
+from tequio.catalogue.vocab import LONGEST_LINE, Frequency, State
 from tequio.kit import ids
 from tequio.kit.route import make_slug
-from tequio.people.models import Inheritable, Institution, Jurisdiction
-from tequio.record import queries as record
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable
 
 
 class PlanDeadline(models.Model):
@@ -33,12 +33,13 @@ class PlanDeadline(models.Model):
         return date(year, self.month, self.day)
 
 
-class PublicationPlan(Inheritable):
-    """Plan Institucional de Publicación de Datos Abiertos."""
+class PublicationPlan(Publishable, Inheritable):
+    """Plan Institucional de Publicación de Datos Abiertos. Its state is read from `published_on` and `withdrawal`."""
 
     PASSED = PublicationPlanPassedOn
+    TOLD = ("institution", "year")  # its whole text: `queries.write_plan_text`
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    revision: Any = 0  # each of its lines counts its own
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="publication_plans")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="publication_plans")
     year = models.PositiveSmallIntegerField()
@@ -70,17 +71,31 @@ class PublicationPlan(Inheritable):
         return make_slug(f"{self.year} {self.institution.name}")
 
     @property
-    def urn(self) -> str:
-        return record.urn("publication-plan", self.public_id)
+    def urn_kind(self) -> str:
+        return "publication-plan"
 
     @property
-    def is_public(self) -> bool:
-        return self.published_on is not None
+    def state(self) -> str:  # type: ignore[override]
+        """Where it stands. It changes with the day of its publication, or the reason of its withdrawal."""
+        return State.WITHDRAWN if self.withdrawal else State.PUBLISHED if self.published_on else State.DRAFT
+
+    @state.setter
+    def state(self, state: str) -> None:
+        pass
 
     @property
-    def reason(self) -> str:
-        """Why it was last corrected."""
+    def reason(self) -> str:  # type: ignore[override]
+        """Why it was last corrected. A reason that it is given is that of its withdrawal; none takes that back."""
         return str(self.corrections[-1]["reason"]) if self.corrections else ""
+
+    @reason.setter
+    def reason(self, reason: str) -> None:
+        self.withdrawal = reason
+
+    def get_step_url(self, step: str) -> str:
+        """Return the address of a step; a plan is changed by its lines."""
+        name = "add_plan_line" if step == "change" else f"{step}_publication_plan"
+        return reverse(f"catalogue:{name}", args=[self.jurisdiction.slug, self.public_id])
 
 
 class PlanLine(models.Model):

@@ -28,6 +28,7 @@ from tequio.catalogue.tests.worlds_rows import (
     read_context,
     read_row,
 )
+from tests.refusals import refused
 
 NEW_YEAR = datetime(2023, 1, 1, 6, tzinfo=UTC)  # in Monterrey
 
@@ -79,16 +80,30 @@ def test_drafts_are_their_institutions_and_a_withdrawn_plan_is_only_named(nl):
     assert (list(queries.resolve_plan_urns(urns)), source.every()) == (urns[:2], [public.urn, foreign.urn])
     assert [(one.urn, one.text) for one in source.read(urns)] == [(public.urn, nl.culture.name)]
     for policy, allowed in (
-        (policies.can_change_plan, [public, draft]),
-        (policies.can_withdraw_plan, [public]),
-        (policies.can_delete_plan, [draft]),
+        (actions.WORKFLOW.can_change, [public, draft]),
+        (actions.WORKFLOW.can_withdraw, [public]),
+        (actions.WORKFLOW.can_delete, [draft]),
     ):
         assert [one for one in (public, gone, foreign, draft) if policy(nl.coordination, one)] == allowed
     assert actions.begin_dataset(plan=draft, line=draft.lines.get(), **nl.by_other).institution == nl.other
-    actions.delete_plan(plan=draft, **nl.by_other)
+    actions.WORKFLOW.delete(item=draft, **nl.by_other)
     assert (PublicationPlan.objects.count(), Dataset.objects.get().frequency) == (3, "never")
     assert not policies.can_draft_plans(nl.seat, nl.jurisdiction)
     assert not policies.can_set_deadline(nl.liaison, nl.jurisdiction)
+
+
+def test_a_plan_comes_back_with_its_first_days_unless_another_took_its_year(nl):
+    gone = add_plan(nl.culture, withdrawal="No.", published_on=TODAY - DAY)
+    gone.lines.update(first_due_on=TODAY - DAY)
+    other = draft_plan(nl, AT)
+    with refused("has a plan for that year"):
+        actions.WORKFLOW.restore(item=gone, reason="Sí va.", **nl.by)
+    actions.WORKFLOW.delete(item=other, **nl.by)
+
+    actions.WORKFLOW.restore(item=gone, reason="Sí va.", **nl.by)
+
+    assert_saved(gone, withdrawal="", published_on=TODAY - DAY, reason="Sí va.")
+    assert queries.public_plans().get().lines.get().first_due_on == TODAY - DAY
 
 
 def test_each_change_of_a_public_plan_is_stated_once(nl):
@@ -98,12 +113,12 @@ def test_each_change_of_a_public_plan_is_stated_once(nl):
     first = add_line(nl, plan, AT, dataset=add_dataset(nl.culture, state="draft"))
     assert_saved(first, cited="", first_due_on=None)
     for _twice in range(2):
-        actions.publish_plan(plan=plan, **nl.by)
+        actions.WORKFLOW.publish(item=plan, **nl.by)
     line = add_line(nl, plan, AT, "Faltaba.", dataset=dataset, due_on=TODAY, grounds=" Ley. ", frequency="daily")
     assert_saved(line, cited=dataset.urn, first_due_on=TODAY, grounds="Ley.", frequency="daily", title="Becas")
     actions.remove_line(plan=plan, line=first, reason="Sobra.", **nl.by)
     for _twice in range(2):
-        actions.withdraw_plan(plan=plan, reason="Otro año.", **nl.by)
+        actions.WORKFLOW.withdraw(item=plan, reason="Otro año.", **nl.by)
     assert_saved(plan, published_on=TODAY, due_on=date(2023, 1, 31), withdrawal="Otro año.", reason="Sobra.")
     assert plan.corrections[1] == {"day": "2023-06-12", "reason": "Sobra.", "removed": "Becas"}
     published, *later = list_facts(plan)

@@ -47,7 +47,7 @@ def browser(who: Any = None) -> Client:
 
 
 def publish(world: SimpleNamespace, plan: PublicationPlan, at: datetime = AT) -> PublicationPlan:
-    return actions.publish_plan(plan=plan, actor=world.liaison, at=at)
+    return actions.WORKFLOW.publish(item=plan, actor=world.liaison, at=at)
 
 
 def keeping(plan: PublicationPlan) -> dict[str, str]:
@@ -92,7 +92,7 @@ def test_a_plan_is_written_and_published_by_its_pages_and_is_private_before(worl
     here, line = f"{PLANS}{plan.public_id}/", {"title": "Museos", "due_on": "2024-09-30", "frequency": "annual"}
 
     assert client.post(f"{PLANS}nuevo/", said | {"start": "empty"}).status_code == 422
-    assert client.post(f"{here}publicar/").status_code == 422
+    assert "al menos un conjunto" in client.post(f"{here}publicar/", follow=True).text
     assert client.post(f"{here}conjuntos/nuevo/", line | {"due_on": "2025-01-01"}).status_code == 422
     assert [client.post(f"{here}conjuntos/nuevo/", line).status_code for _twice in "ab"] == [302, 422]
     assert plan.get_absolute_url() in client.get(PLANS).text
@@ -225,5 +225,5 @@ def test_the_site_search_finds_a_plan_by_its_datasets_while_it_stands(world: Sim
     assert not is_found()
     publish(world, plan)
     assert is_found()
-    actions.withdraw_plan(plan=plan, reason="Era de 2025.", actor=world.liaison, at=AT)
+    actions.WORKFLOW.withdraw(item=plan, reason="Era de 2025.", actor=world.liaison, at=AT)
     assert not is_found()

@@ -15,7 +15,7 @@ from tequio.catalogue.inventory import actions as inventory
 from tequio.catalogue.inventory.models import Holding
 from tequio.catalogue.machines.models import Source
 from tequio.catalogue.models import Dataset, Version
-from tequio.catalogue.planning.actions import publish_plan
+from tequio.catalogue.planning.actions import WORKFLOW
 from tequio.catalogue.route.actions import assign_step
 from tequio.catalogue.route.slots import list_steps_owed
 from tequio.catalogue.tests import worlds
@@ -59,7 +59,7 @@ def test_a_seat_that_does_not_speak_for_an_institution_sees_none_of_its_drafts_a
     public = worlds.published(world, at, rows("Cine"), frequency="daily")
     propose_reuse(dataset=public, kind="story", title="Nota", url="https://diario.example/nota", **world.by)
     add_line(world, promised := draft_plan(world, at), at)
-    publish_plan(plan=promised, **world.by)
+    WORKFLOW.publish(item=promised, **world.by)
     pages = ["/nl/datos/ruta/", "/nl/datos/ruta.csv", "/nl/inventario-de-datos/", line.get_absolute_url()]
     pages += [plan.get_absolute_url(), f"/nl/planes-de-publicacion/{plan.public_id}/conjuntos.csv"]
     forms = ["/nl/planes-de-publicacion/nuevo/", "/nl/datos/inventario/agregar/", "/nl/datos/inventario/traer/"]

@@ -28,5 +28,5 @@ def add_plans(world: SimpleNamespace, at: datetime) -> None:
     plan = draft_plan(world, at)
     add_line(world, plan, at, dataset=world.dataset)
     world.plan_line = add_line(world, plan, at)
-    world.publication_plan = actions.publish_plan(plan=plan, actor=world.liaison, at=at)
+    world.publication_plan = actions.WORKFLOW.publish(item=plan, actor=world.liaison, at=at)
     world.publication_plan_draft = draft_plan(world, at, at.year + 1, "last")

@@ -12,7 +12,6 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
-from tequio.catalogue.forms.datasets import ReasonForm
 from tequio.catalogue.planning import actions, forms, policies, queries
 from tequio.catalogue.planning.lists import LINE_COLUMNS, PUBLICATION_PLANS
 from tequio.catalogue.planning.models import PublicationPlan
@@ -21,11 +20,11 @@ from tequio.kit.policy import require
 from tequio.people.queries import Officer, Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import posted
 from tequio.web.page import canonical, page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
 from tequio.web.views.lists import hand_over_rows, show_list
-from tequio.web.ways import Link
+from tequio.web.views.workflow import WorkflowPages, link_to
 
 
 @require_safe
@@ -47,7 +46,7 @@ def show_plan(request: Request, public_id: str, slug: str) -> HttpResponse:
     """Show what an institution committed to publish, and what became of each line."""
     plan = _find_plan(request, public_id)
     lines = queries.judge_lines(plan, plan.jurisdiction.day_of(now()))
-    counted = queries.count_lines(lines)
+    counted, buttons = queries.count_lines(lines), PAGES.offer(request, plan)
     return canonical(request, plan, slug) or page(
         request,
         "catalogue/planning/plan.html",
@@ -56,7 +55,8 @@ def show_plan(request: Request, public_id: str, slug: str) -> HttpResponse:
         counts=[(count, one.label) for one, count in counted.items()],
         due_on=plan.due_on or queries.deadline_of(plan.jurisdiction).day_in(plan.year),
         headings=[_("Dataset"), _("Committed date"), _("Update period"), _("How it stands")],
-        may_change=policies.can_change_plan(request.actor, plan),
+        may_change=buttons.urls.pop("change", ""),
+        buttons=buttons,
         mark=record.about(plan.urn) if plan.is_public else None,
     )
 
@@ -95,7 +95,7 @@ def save_line(request: Request, public_id: str, line_id: str = "") -> HttpRespon
     line = get_object_or_404(plan.lines, public_id=line_id) if line_id else None
     form = forms.LineForm(posted(request), plan=plan, line=line)
     save, title = partial(actions.save_line, plan=plan, line=line), line or _("Add a dataset")
-    return answer_form(request, form, save, title=title, lede=plan, back=_back_to(plan), done=_("The plan was saved."))
+    return answer_form(request, form, save, title=title, lede=plan, back=link_to(plan), done=_("The plan was saved."))
 
 
 @login_required
@@ -106,7 +106,7 @@ def remove_line(request: Request, public_id: str, line_id: str) -> HttpResponse:
     form, title = forms.RemoveLineForm(posted(request), plan=plan), _("Remove from the plan")
     words: dict[str, Any] = {"title": title, "lede": line, "button": title, "done": _("The plan was saved.")}
     remove = partial(actions.remove_line, plan=plan, line=line)
-    return answer_form(request, form, remove, back=_back_to(plan), is_danger=True, **words)
+    return answer_form(request, form, remove, back=link_to(plan), is_danger=True, **words)
 
 
 @login_required
@@ -118,49 +118,6 @@ def begin_dataset(request: Request, public_id: str, line_id: str) -> HttpRespons
     dataset = actions.begin_dataset(plan=plan, line=line, actor=request.actor, at=now())
     messages.success(request, _("The dataset is a draft now. Its first version will complete that line of the plan."))
     return redirect("catalogue:route", request.jurisdiction.slug, dataset.public_id)
-
-
-@login_required
-def publish_plan(request: Request, public_id: str) -> HttpResponse:
-    """Make a plan public, after asking."""
-    plan = _find_own_plan(request, public_id)
-    return answer_form(
-        request,
-        RefusableForm(posted(request)),
-        partial(actions.publish_plan, plan=plan),
-        title=plan,
-        lede=_("Everybody will see its datasets and dates. After that, it can only be changed with a public reason."),
-        button=_("Publish the plan"),
-        back=_back_to(plan),
-        done=_("The plan is public now."),
-    )
-
-
-@login_required
-def withdraw_plan(request: Request, public_id: str) -> HttpResponse:
-    """Take a public plan from the list, with a reason."""
-    plan = _find_own_plan(request, public_id)
-    require(policies.can_withdraw_plan(request.actor, plan))
-    return answer_form(
-        request,
-        ReasonForm(posted(request)),
-        partial(actions.withdraw_plan, plan=plan),
-        title=plan,
-        lede=_("Its page stays, with its datasets and your reason. Another plan can then be written for that year."),
-        button=_("Withdraw"),
-        is_danger=True,
-        back=_back_to(plan),
-        done=_("It was withdrawn, and its page says why."),
-    )
-
-
-@login_required
-def delete_plan(request: Request, public_id: str) -> HttpResponse:
-    """Delete a plan that was never public, after asking."""
-    plan = _find_plan(request, public_id)
-    require(policies.can_delete_plan(request.actor, plan))
-    delete, plans = partial(actions.delete_plan, plan=plan), PUBLICATION_PLANS.link(request).url
-    return ask_to_delete(request, delete, name=plan, back=_back_to(plan), then=plans)
 
 
 @login_required
@@ -180,16 +137,18 @@ def set_deadline(request: Request) -> HttpResponse:
     )
 
 
-def _back_to(plan: PublicationPlan) -> Link:
-    return Link(plan, plan.get_absolute_url())
-
-
 def _find_plan(request: Request, public_id: str) -> PublicationPlan:
     return get_object_or_404(queries.plans_for(request.actor, request.jurisdiction), public_id=public_id)
 
 
-def _find_own_plan(request: Request, public_id: str) -> PublicationPlan:
+def _find_bare_plan(request: Request, public_id: str) -> PublicationPlan:
     found = queries.plans_for(request.actor, request.jurisdiction).prefetch_related(None)
-    plan = get_object_or_404(found, public_id=public_id)
-    require(policies.can_change_plan(request.actor, plan))
+    return get_object_or_404(found, public_id=public_id)
+
+
+def _find_own_plan(request: Request, public_id: str) -> PublicationPlan:
+    require(actions.WORKFLOW.can_change(request.actor, plan := _find_bare_plan(request, public_id)))
     return plan
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, _find_bare_plan, lambda request, public_id: PUBLICATION_PLANS.link(request).url)
