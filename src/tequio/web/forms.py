@@ -72,6 +72,7 @@ def showing_refusals(request: HttpRequest) -> ShownRefusals:
 class RefusableForm(forms.Form):
     """A form that shows what an action refused, beside its field, or above them all if it has none here."""
 
+    NEEDED: tuple[str, ...] = ()  # fields that are not required, but never say «(opcional)»: their help says when
     error_title = ""  # instead of saying that nothing was saved, where part of it was
 
     @property

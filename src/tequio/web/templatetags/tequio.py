@@ -127,8 +127,9 @@ register.filter(is_prose)
 
 @register.filter
 def is_optional(field: Any) -> bool:
-    """Tell whether a field may stay empty. One that `is_needed` is asked for by its form's own rules."""
-    return not field.field.required and not getattr(field.field, "is_needed", False)
+    """Tell whether a field may stay empty. One that `is_needed`, or is in its form's NEEDED, has its own rules."""
+    is_needed = getattr(field.field, "is_needed", False) or field.name in getattr(field.form, "NEEDED", ())
+    return not (field.field.required or is_needed or (field.errors and not field.value()))
 
 
 @register.filter
