@@ -238,8 +238,8 @@ SAVES: dict[tuple[str, str], Save] = {
     ("forum.agreement-corrected", "correct_agreement"): lambda world, by: floor.correct_agreement(
         session=world.followed_agreement.session, agreement=world.followed_agreement, values={"text": " Otro. "}, **by
     ),
-    ("forum.appeal-corrected", "change_appeal"): lambda world, by: joining.change_appeal(
-        appeal=world.appeal, values={"title": " Otro título "}, reason=f"Otra razón: {by['at']}", **by
+    ("forum.appeal-corrected", "change_appeal"): lambda world, by: joining.WORKFLOW.change(
+        item=world.appeal, values={"title": " Otro título "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("practices.call-corrected", "change_call"): lambda world, by: practices.change_call(
         call=world.award, values={"title": " Otro premio "}, reason=f"Otra razón: {by['at']}", **by

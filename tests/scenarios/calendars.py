@@ -150,8 +150,8 @@ def make_appeal(world: Any) -> Thing:
     return Thing(
         appeal,
         Said("Texto"),
-        lambda: joining.publish_appeal(appeal=appeal, **by(world)),
-        lambda said: joining.change_appeal(appeal=appeal, values={"text": said.words}, reason="Cambió.", **by(world)),
+        lambda: joining.WORKFLOW.publish(item=appeal, **by(world)),
+        lambda said: joining.WORKFLOW.change(item=appeal, values={"text": said.words}, reason="Cambió.", **by(world)),
     )
 
 

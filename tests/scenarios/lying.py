@@ -19,6 +19,7 @@ from tequio.contributions import actions as speaking
 from tequio.contributions.tests import worlds as voices
 from tequio.copies.tests.worlds import age_copies
 from tequio.diagnostics.tests import worlds as diagnoses
+from tequio.forum.joining import actions as joining
 from tequio.gatherings import actions as meeting
 from tequio.kit.actor import SYSTEM
 from tequio.people import actions as people
@@ -99,6 +100,7 @@ def _consult(world: SimpleNamespace, at: datetime) -> None:
     for title in ("Consulta repetida", "Consulta que volvió"):
         slip = consulting.WORKFLOW.withdraw(item=calls.published(world, at, title=title), reason="Se repetía.", **by)
     consulting.WORKFLOW.restore(item=slip, reason="No se repetía.", **by)
+    joining.WORKFLOW.withdraw(item=world.appeal_unanswered, reason="Se repetía.", **by)
     proposing.separate_proposal(proposal=world.offered_twin, **by)
     ranked = ranking.WORKFLOW.publish(item=calls.ranking(world, at, {"Aire": (5, 2, 5), "Luz": (1, 1, 1)}), **by)
     world.ranking_withdrawn = ranking.WORKFLOW.withdraw(item=ranked, reason="Faltó un tema.", **by)

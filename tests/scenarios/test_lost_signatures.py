@@ -67,7 +67,7 @@ def test_rules_that_rested_on_it_wait_for_approval_again(at: datetime) -> None:
     draft = draft_rules(board, at, changes="Otras.")
     with refused("only one version can"):
         untick(rules.instrument, world, at)
-    charters.delete_charter(charter=draft, **by)
+    charters.CHARTER_WORKFLOW.delete(item=draft, **by)
     untick(rules.instrument, world, at)
     stated(rules, "charter-suspended")
     assert rules_in_force(board.body) is None

@@ -117,7 +117,7 @@ def found_secretariat(world: SimpleNamespace) -> Body:
         if label == ABSENT[0]:
             earlier = {"capacity": "substitute", "title": "Suplente anterior", "since": since}
             bodies.seat_holder(seat=seat, values=earlier, **by)
-    return bodies.publish_body(body=body, **by)
+    return bodies.WORKFLOW.publish(item=body, **by)
 
 
 def send(desk: Page, **values: str) -> None:

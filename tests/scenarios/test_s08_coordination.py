@@ -75,7 +75,7 @@ def found_coalition(world: SimpleNamespace) -> Body:
     for institution in (world.institutions.participation, *others):
         seat = bodies.add_seat(body=body, values={"institution": institution}, **by)
         bodies.seat_holder(seat=seat, values={"title": "Representación titular"}, **by)
-    return bodies.publish_body(body=body, **by)
+    return bodies.WORKFLOW.publish(item=body, **by)
 
 
 def write_roadmap(desk: Page) -> None:
@@ -101,8 +101,8 @@ def sign_rules(desk: Page, site: str) -> None:
     desk.click("text=Escribir una versión de las reglas")
     desk.fill("[name=clauses]", CLAUSES)
     desk.click(SEND)
-    for step in ("Proponer esta versión", "Pedir las firmas de las partes"):
-        desk.click(f"a:text('{step}')")
+    for step in ("Publicar", "Pedir las firmas de las partes"):
+        desk.get_by_role("link", name=step, exact=True).click()
         desk.click(SEND)
     desk.click("a[href$='/en-papel/']")
     sheet = typeset.pdf(writing.Paper("Firmas", "es", "2023-01-16", blocks=(writing.Paragraph("Siete firmas."),)))

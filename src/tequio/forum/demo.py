@@ -26,7 +26,7 @@ def tell_body(plan: Any, told: Told, who: Told) -> None:
         seat = actions.add_seat(body=body, values=_read_values(plan, one["seat"]), **who)
         for holder in one["holders"]:
             actions.seat_holder(seat=seat, values=_read_values(plan, holder), **who)
-    actions.publish_body(body=body, **who)
+    actions.WORKFLOW.publish(item=body, **who)
 
 
 def tell_nomination(plan: Any, told: Told, who: Told) -> None:

@@ -12,17 +12,18 @@ from tequio.formalities.correspondence.models import Letter
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE, BodyKind, Capacity, HolderState, Majority, Threshold, Tie
 from tequio.kit import ids
 from tequio.kit.route import make_slug
-from tequio.people.models import Institution, Jurisdiction, Office
-from tequio.people.vocab import Sector, Sex
+from tequio.people.models import Institution, Jurisdiction, Office, Publishable
+from tequio.people.vocab import Publicity, Sector, Sex
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
-class Body(models.Model):
+class Body(Publishable):
     """People of several institutions who decide together (R069), with the procedure by which they do."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "forum:{}_body"
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="bodies")
     kind = models.CharField(_("kind"), max_length=16, choices=BodyKind.choices)
     name = models.CharField(_("name"), max_length=LONGEST_TITLE)
@@ -40,8 +41,7 @@ class Body(models.Model):
     is_public = models.BooleanField(default=False)
     # Why it changed since it is public: [{on, of, reason}]; `of` is the label of a seat, or empty.
     changes = models.JSONField(default=list, blank=True)
-    # Counts the changes of its words and its procedure, so that nobody undoes one without seeing it.
-    revision = models.PositiveIntegerField(default=0)
+    reason = ""  # type: ignore[assignment]  # `changes` holds them all
 
     quorum = models.CharField(max_length=16, choices=Threshold.choices, default=Threshold.MAJORITY)
     second_quorum = models.CharField(max_length=16, choices=Threshold.choices, default=Threshold.THIRD)
@@ -82,8 +82,12 @@ class Body(models.Model):
         return make_slug(self.name) or "organo"
 
     @property
-    def urn(self) -> str:
-        return record.urn("body", self.public_id)
+    def state(self) -> str:  # type: ignore[override]
+        return Publicity.PUBLISHED if self.is_public else Publicity.DRAFT
+
+    @state.setter
+    def state(self, state: str) -> None:
+        self.is_public = state != Publicity.DRAFT
 
 
 class Seat(models.Model):

@@ -36,7 +36,7 @@ from tequio.diagnostics.requests.events import RequestReportWithdrawn
 from tequio.drafting.events import DraftWithdrawn
 from tequio.formalities.correspondence.events import LetterWithdrawn
 from tequio.formalities.signing.events import ScanRemoved
-from tequio.forum.joining.events import InterestRemoved
+from tequio.forum.joining.events import AppealWithdrawn, InterestRemoved
 from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
 from tequio.kit.build import identify_build
@@ -79,7 +79,7 @@ TAKEN_BACK = (
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
-    CallWithdrawn,
+    AppealWithdrawn, CallWithdrawn,
     ReportWithdrawn, RequestReportWithdrawn, ScanRemoved,
     VersionErased, VersionWithdrawn, BriefWithdrawn, DiagnosisWithdrawn,
 )  # fmt: skip

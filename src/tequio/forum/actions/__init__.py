@@ -3,12 +3,11 @@
 from __future__ import annotations
 
 from tequio.forum.actions.bodies import (
+    WORKFLOW,
     change_body,
     change_procedure,
-    delete_body,
     dissolve_body,
     found_body,
-    publish_body,
 )
 from tequio.forum.actions.holders import correct_holder, renew_term, seat_holder, vacate_seat
 from tequio.forum.actions.passing import pass_on_seat, pass_on_secretariat
@@ -18,18 +17,17 @@ from tequio.forum.actions.substitutes import confirm_holder, nominate_substitute
 __all__ = [
     "pass_on_secretariat",
     "pass_on_seat",
+    "WORKFLOW",
     "add_seat",
     "change_body",
     "change_procedure",
     "change_seat",
     "confirm_holder",
     "correct_holder",
-    "delete_body",
     "delete_seat",
     "dissolve_body",
     "found_body",
     "nominate_substitute",
-    "publish_body",
     "renew_term",
     "reopen_nomination",
     "seat_holder",

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from typing import Any
 
@@ -12,14 +12,44 @@ from django.utils.translation import gettext_lazy as _
 from tequio.forum import events, policies, queries
 from tequio.forum.actions._writing import check_office, fill_columns, lock_body, note_change, state_change
 from tequio.forum.models import Body, Holder
+from tequio.forum.queries.text import write_text
 from tequio.forum.vocab import PROCEDURE, BodyKind
 from tequio.kit.actor import Actor
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import fold
+from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit
 
 _COLUMNS = ("kind", "name", "short_name", "purpose", "tasks", "founded_on", "secretary", "commitment")
+
+
+class BodyWorkflow(Workflow[Body]):
+    """How a body is published, or deleted before. It is not withdrawn, but dissolved."""
+
+    model = Body
+    drafted, deleted, published = events.BodyDrafted, events.BodyDeleted, events.BodyPublished
+
+    def can_keep(self, actor: Actor, item: Body) -> Decision:
+        return policies.can_change_body(actor, item)
+
+    def lock(self, item: Body) -> Body:
+        return lock_body(item.pk)
+
+    def hash_words(self, item: Body) -> str:
+        return write_text(item)[1]
+
+    def check_ready(self, item: Body, at: datetime) -> None:
+        if item.parent and not item.parent.is_public:
+            raise Refused(None, _("Publish first the body that this commission works for."))
+
+    def list_warnings(self, item: Body, step: str) -> Iterable[Any]:
+        if step == "delete":
+            return item.seats.all()
+        said = _("Its seats and who holds them become public. It can no longer be deleted, and changes need a reason.")
+        return [said]
+
+
+WORKFLOW = BodyWorkflow()
 
 
 @transaction.atomic
@@ -41,21 +71,6 @@ def found_body(*, jurisdiction: Jurisdiction, values: Mapping[str, Any], actor: 
     _check_body(body, at)
     body.save()
     _join_bodies(body, values)
-    state_change(body, events.BodyPublished, actor, at)
-    return body
-
-
-@transaction.atomic
-def publish_body(*, body: Body, actor: Actor, at: datetime) -> Body:
-    """Make a body public, with its seats and its procedure. Once more changes nothing."""
-    body = lock_body(body.pk)
-    require(policies.can_change_body(actor, body))
-    if body.is_public:
-        return body
-    if body.parent and not body.parent.is_public:
-        raise Refused(None, _("Publish first the body that this commission works for."))
-    body.is_public = True
-    body.save()
     state_change(body, events.BodyPublished, actor, at)
     return body
 
@@ -111,20 +126,6 @@ def dissolve_body(*, body: Body, reason: str, on: date | None = None, actor: Act
     note_change(body, reason, at)
     state_change(body, events.BodyDissolved, actor, at)
     return body
-
-
-@transaction.atomic
-def delete_body(*, body: Body, actor: Actor, at: datetime) -> None:
-    """Delete a body that was never public, with its seats. Raises Refused while something else hangs on it."""
-    body = lock_body(body.pk)
-    require(policies.can_delete_draft(actor, body))
-    trace = events.BodyDeleted(tenant=body.jurisdiction.urn, subject=body.urn, before={"body": body.name})
-    try:
-        body.delete()
-    except models.ProtectedError as error:
-        left = sorted({str(one) for one in error.protected_objects})
-        raise Refused(None, _("Delete first what belongs to it: %(what)s.") % {"what": "; ".join(left)}) from None
-    audit(trace, actor=actor, at=at)
 
 
 def _check_body(body: Body, at: datetime) -> None:

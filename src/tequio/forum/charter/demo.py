@@ -23,7 +23,7 @@ def tell_rules(plan: Any, told: Told, who: Told) -> None:
     draft = actions.draft_charter(
         body=body, values={"title": told["title"], "clauses": "\n".join(told["clauses"])}, **who
     )
-    charter = actions.ask_signatures(charter=actions.propose_charter(charter=draft, **who), **who)
+    charter = actions.ask_signatures(charter=actions.CHARTER_WORKFLOW.publish(item=draft, **who), **who)
     assert charter.instrument  # noqa: S101 - just made
     lines, day = list(charter.instrument.signatories.all()), plan.jurisdiction.day_of(who["at"])
     sample = exports.write_rules(charter, [(one.title, one.institution) for one in lines])
@@ -46,7 +46,7 @@ def tell_reform(plan: Any, told: Told, who: Told) -> None:
         "topics": "\n".join(told["topics"]),
         "meetings": [tell_minute(plan, told["minute"], who)],
     }
-    actions.publish_reform(reform=actions.open_reform(body=body, values=values, **who), **who)
+    actions.REFORM_WORKFLOW.publish(item=actions.open_reform(body=body, values=values, **who), **who)
 
 
 def tell_minute(plan: Any, told: Told, who: Told) -> Gathering:

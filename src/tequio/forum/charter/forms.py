@@ -93,12 +93,6 @@ class EnactForm(RefusableForm):
             self.fields["reason"] = reason_field()
 
 
-class WithdrawalForm(RefusableForm):
-    """Why a version is taken back."""
-
-    reason = reason_field()
-
-
 class ReformForm(ValuesForm):
     """A reform as a whole."""
 

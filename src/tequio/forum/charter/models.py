@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any, ClassVar
+
 from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext
@@ -13,22 +15,39 @@ from tequio.forum.floor.models import Agreement
 from tequio.forum.models import Body
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE
 from tequio.gatherings.models import Gathering
-from tequio.kit import ids
-from tequio.record import queries as record
+from tequio.people.models import Jurisdiction, Publishable
 
 
-class Reform(models.Model):
+class OfBody(Publishable):
+    """What is published of a body, and is of its place."""
+
+    body: Any
+
+    class Meta:
+        abstract = True
+
+    @property
+    def jurisdiction(self) -> Jurisdiction:  # type: ignore[override]
+        return self.body.jurisdiction  # type: ignore[no-any-return]
+
+    def address(self, name: str) -> str:
+        """Return one of its pages, by the name of the address; needs its body and place at hand."""
+        return reverse(f"forum:{name}", args=[self.jurisdiction.slug, self.public_id])
+
+
+class Reform(OfBody):
     """The work on what should change in a body's rules (R081): its meetings and topics."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "forum:{}_reform"
+
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="reforms")
     title = models.CharField(max_length=LONGEST_TITLE)
     considerations = models.TextField(blank=True)
     meetings = models.ManyToManyField(Gathering, blank=True, related_name="reforms")
     state = models.CharField(max_length=10, choices=ReformState.choices, default=ReformState.STUDY)
     is_public = models.BooleanField(default=False)
-    revision = models.PositiveIntegerField(default=0)
     changed_on = models.DateField()
+    reason = ""  # type: ignore[assignment]  # it is work under way: its changes have none
 
     class Meta:
         ordering = ["-pk"]
@@ -39,13 +58,14 @@ class Reform(models.Model):
     def get_absolute_url(self) -> str:
         return self.address("reform")
 
-    def address(self, name: str) -> str:
-        """Return one of its pages, by the name of the address; needs its body and place at hand."""
-        return reverse(f"forum:{name}", args=[self.body.jurisdiction.slug, self.public_id])
+    @property
+    def PUBLISHED(self) -> str:  # type: ignore[override]
+        """Its `state` says how far the work is, and publishing leaves that as it is."""
+        return self.state
 
     @property
-    def urn(self) -> str:
-        return record.urn("reform", self.public_id)
+    def stands(self) -> bool:
+        return self.is_public
 
 
 class ReformTopic(models.Model):
@@ -76,14 +96,16 @@ class CharterQuerySet(models.QuerySet["Charter"]):
         return self.filter(state=CharterState.ENACTED)
 
 
-class Charter(models.Model):
+class Charter(OfBody):
     """One version of a body's rules (R067): clauses that were written here, a brought PDF, or both.
 
     It is in force from `in_force_on` until a later one is, by an `agreement`, by the signatures of its `instrument`,
     or by what `basis` says of an approval that this site never saw.
     """
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "forum:{}_charter"
+    PUBLISHED = CharterState.PROPOSED
+
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="charters")
     number = models.PositiveSmallIntegerField()
     title = models.CharField(max_length=LONGEST_TITLE)
@@ -98,11 +120,8 @@ class Charter(models.Model):
     agreement = models.ForeignKey(Agreement, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     basis = models.CharField(max_length=LONGEST_LINE, blank=True)
     in_force_on = models.DateField(null=True, blank=True)
-    # Why it was withdrawn, or its approval corrected: public.
-    reason = models.TextField(blank=True)
-    revision = models.PositiveIntegerField(default=0)
 
-    objects = CharterQuerySet.as_manager()
+    objects: ClassVar[Any] = CharterQuerySet.as_manager()
 
     class Meta:
         ordering = ["-number"]
@@ -119,17 +138,12 @@ class Charter(models.Model):
     def get_absolute_url(self) -> str:
         return self.address("charter")
 
-    def address(self, name: str) -> str:
-        """Return one of its pages, by the name of the address; needs its body and place at hand."""
-        return reverse(f"forum:{name}", args=[self.body.jurisdiction.slug, self.public_id])
+    def get_step_url(self, step: str) -> str:
+        return super().get_step_url("propose" if step == "publish" else step)
 
     @property
-    def urn(self) -> str:
-        return record.urn("charter", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != CharterState.DRAFT
+    def stands(self) -> bool:
+        return self.is_public and not self.is_withdrawn
 
     @property
     def sheet(self) -> Instrument | None:

@@ -17,13 +17,50 @@ from tequio.forum.joining.models import Appeal, Interest
 from tequio.forum.models import Body
 from tequio.forum.policies import can_keep_body
 from tequio.jobs.actions import queue_letter
-from tequio.kit.actor import Actor
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.record.actions import audit, record
 from tequio.web.letters import write_letter
+
+
+class AppealWorkflow(Workflow[Appeal]):
+    """The life of a call. It is withdrawn only while nobody has answered; after that it gets a last day."""
+
+    model = Appeal
+    drafted = deleted = events.AppealKept
+    published, corrected, withdrawn = events.AppealPublished, events.AppealCorrected, events.AppealWithdrawn
+    cites_revision = True
+
+    def can_keep(self, actor: Actor, item: Appeal) -> Decision:
+        return can_keep_body(actor, item.body)
+
+    def can_withdraw(self, actor: Actor, item: Appeal) -> Decision:
+        allowed = super().can_withdraw(actor, item)
+        if allowed and item.interests.exists():
+            return no(_("Somebody has answered it, so it stays: correct it, and give it a last day."))
+        return allowed
+
+    def lock(self, item: Appeal) -> Appeal:
+        return lock_row(Appeal.objects.select_related("body__jurisdiction"), item.pk)
+
+    def hash_words(self, item: Appeal) -> str:
+        return queries.write_appeal(item)[1]
+
+    def check_ready(self, item: Appeal, at: datetime) -> None:
+        if not (allowed := policies.can_publish_appeal(SYSTEM, item)):
+            raise Refused(None, allowed.reason)
+
+    def check_unused(self, item: Appeal) -> None:
+        """Spare the query: nobody answers a draft."""
+
+    def build_event(self, kind: Any, item: Appeal, **more: Any) -> Any:
+        return super().build_event(kind, item, what="deleted" if "before" in more else "drafted", **more)
+
+
+WORKFLOW = AppealWorkflow()
 
 
 @transaction.atomic
@@ -31,62 +68,10 @@ def draft_appeal(*, body: Body, values: Mapping[str, Any], actor: Actor, at: dat
     """Write a call, private until it is published. `values` has title, text, and maybe legal_basis and closes_on."""
     require(can_keep_body(actor, body))
     appeal = Appeal(body=body)
-    _fill_appeal(appeal, values)
+    appeal.take_values(values)
     appeal.save()
     _leave_trace(appeal, appeal.urn, "drafted", actor, at)
     return appeal
-
-
-@transaction.atomic
-def change_appeal(
-    *,
-    appeal: Appeal,
-    values: Mapping[str, Any],
-    reason: str = "",
-    revision: int | None = None,
-    actor: Actor,
-    at: datetime,
-) -> Appeal:
-    """Change a call or its last day; once it is public, with a reason that is published."""
-    appeal = _lock_appeal(appeal)
-    require(can_keep_body(actor, appeal.body))
-    before = queries.write_appeal(appeal)
-    _fill_appeal(appeal, values)
-    if queries.write_appeal(appeal) == before:
-        return appeal
-    if revision not in (None, appeal.revision):
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    appeal.reason, appeal.revision = take_reason(reason) if appeal.is_public else "", appeal.revision + 1
-    appeal.save()
-    if appeal.is_public:
-        place, text = appeal.body.jurisdiction.urn, queries.write_appeal(appeal)[1]
-        record(events.AppealCorrected(tenant=place, subject=appeal.urn, text=text), actor=actor, at=at)
-    else:
-        _leave_trace(appeal, appeal.urn, "drafted", actor, at)
-    return appeal
-
-
-@transaction.atomic
-def publish_appeal(*, appeal: Appeal, actor: Actor, at: datetime) -> Appeal:
-    """Publish a call, which opens its form. Once more changes nothing."""
-    appeal = _lock_appeal(appeal)
-    require(policies.can_publish_appeal(actor, appeal))
-    if appeal.is_public:
-        return appeal
-    appeal.is_public = True
-    appeal.save()
-    place, text = appeal.body.jurisdiction.urn, queries.write_appeal(appeal)[1]
-    record(events.AppealPublished(tenant=place, subject=appeal.urn, text=text), actor=actor, at=at)
-    return appeal
-
-
-@transaction.atomic
-def delete_appeal(*, appeal: Appeal, actor: Actor, at: datetime) -> None:
-    """Delete a call that was never public."""
-    appeal = _lock_appeal(appeal)
-    require(policies.can_delete_appeal(actor, appeal))
-    appeal.delete()
-    _leave_trace(appeal, appeal.urn, "deleted", actor, at)
 
 
 @transaction.atomic
@@ -97,7 +82,7 @@ def express_interest(
 
     `values` has applicant, signatories and email, and may have legal_basis, contact and message.
     """
-    appeal = _lock_appeal(appeal)
+    appeal = WORKFLOW.lock(appeal)
     require(policies.can_express_interest(appeal, at))
     said = _take_line(values) | {name: tidy(values.get(name, "")) for name in ("contact", "email", "message")}
     if same := appeal.interests.filter(**said).first():
@@ -122,7 +107,7 @@ def register_interest(
     *, appeal: Appeal, letter: Letter, values: Mapping[str, Any], actor: Actor, at: datetime
 ) -> Interest:
     """Enter in the register what came by a letter, also after the last day; the letter stays as private as it is."""
-    appeal = _lock_appeal(appeal)
+    appeal = WORKFLOW.lock(appeal)
     require(policies.can_list_interest(actor, appeal))
     place = appeal.body.jurisdiction
     if not letters.offer_letters(actor, place).filter(pk=letter.pk).exists():
@@ -197,10 +182,6 @@ def remove_interest(*, interest: Interest, actor: Actor, at: datetime) -> None:
         _leave_trace(interest.appeal, interest.urn, "erased", actor, at)
 
 
-def _lock_appeal(appeal: Appeal) -> Appeal:
-    return lock_row(Appeal.objects.select_related("body__jurisdiction"), appeal.pk)
-
-
 def _lock_interest(interest: Interest) -> Interest:
     found = Interest.objects.select_related("appeal__body__jurisdiction", "answer")
     return lock_row(found, interest.pk)
@@ -208,14 +189,6 @@ def _lock_interest(interest: Interest) -> Interest:
 
 def _leave_trace(appeal: Appeal, subject: str, what: str, actor: Actor, at: datetime) -> None:
     audit(events.AppealKept(tenant=appeal.body.jurisdiction.urn, subject=subject, what=what), actor=actor, at=at)
-
-
-def _fill_appeal(appeal: Appeal, values: Mapping[str, Any]) -> None:
-    for name in ("title", "text", "legal_basis"):
-        setattr(appeal, name, tidy(values.get(name, getattr(appeal, name))))
-        if name != "legal_basis" and not getattr(appeal, name):
-            raise Refused(name, _("Write something here."))
-    appeal.closes_on = values.get("closes_on", appeal.closes_on)
 
 
 def _take_line(values: Mapping[str, Any]) -> dict[str, Any]:

@@ -14,7 +14,7 @@ from tequio.plans.models import ActionPlan
 def tell_appeal(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:
     """Publish the call of a body, and enter the letters that answered it."""
     body = Body.objects.get(jurisdiction=plan.jurisdiction, short_name=told["body"])
-    appeal = actions.publish_appeal(appeal=actions.draft_appeal(body=body, values=told, **who), **who)
+    appeal = actions.WORKFLOW.publish(item=actions.draft_appeal(body=body, values=told, **who), **who)
     for one in told["interests"]:
         actions.register_interest(
             appeal=appeal, letter=find_by_number(plan.jurisdiction, one["letter"]).get(), values=one, **who

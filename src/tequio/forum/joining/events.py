@@ -43,6 +43,17 @@ class AppealCorrected(Fact):
     text: str
 
 
+class AppealWithdrawn(Fact):
+    """A call that nobody answered left the lists; its page stays, with the reason that `why` is the SHA-256 of."""
+
+    name = "forum.appeal-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s withdrew a call to civil society that nobody had answered.")
+    shown = (Shown("appeals", is_listed=False),)
+
+    why: str
+
+
 class InterestListed(Fact):
     """An expression of interest stands in the public register."""
 

@@ -11,36 +11,32 @@ from tequio.formalities.correspondence.models import Letter
 from tequio.forum.joining.vocab import KEPT_DAYS, LONGEST_LINE
 from tequio.forum.models import Body
 from tequio.kit import ids
+from tequio.people.models import Jurisdiction, Publishable
 from tequio.record import queries as record
 
 
-class Appeal(models.Model):
+class Appeal(Publishable):
     """A public call by which a body asks organisations and citizens' groups to take part (R060)."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "forum:{}_appeal"
+    TOLD = ("title", "text", "legal_basis", "closes_on")
+
     body = models.ForeignKey(Body, on_delete=models.CASCADE, related_name="appeals")
     title = models.CharField(max_length=LONGEST_LINE)
     text = models.TextField()
     legal_basis = models.TextField(blank=True)
     # The last day of its form; without one it stays open.
     closes_on = models.DateField(null=True, blank=True)
-    is_public = models.BooleanField(default=False)
-    # Why it was last corrected: public.
-    reason = models.TextField(blank=True)
-    revision = models.PositiveIntegerField(default=0)
 
     class Meta:
         ordering = ["-pk"]
-
-    def __str__(self) -> str:
-        return self.title
 
     def get_absolute_url(self) -> str:
         return reverse("forum:appeal", args=[self.body.jurisdiction.slug, self.public_id])
 
     @property
-    def urn(self) -> str:
-        return record.urn("appeal", self.public_id)
+    def jurisdiction(self) -> Jurisdiction:  # type: ignore[override]
+        return self.body.jurisdiction
 
 
 class Interest(models.Model):

@@ -25,13 +25,6 @@ def can_publish_appeal(actor: Actor, appeal: Appeal) -> Decision:
     return can_keep_body(actor, appeal.body) if appeal.body.is_public else no(_("Publish its body first."))
 
 
-def can_delete_appeal(actor: Actor, appeal: Appeal) -> Decision:
-    """Delete a call that was never public."""
-    if appeal.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_keep_body(actor, appeal.body)
-
-
 def can_list_interest(actor: Actor, appeal: Appeal) -> Decision:
     """Enter an expression of interest in the register of a public call."""
-    return can_keep_body(actor, appeal.body) if appeal.is_public else no(_("This call is not open."))
+    return can_keep_body(actor, appeal.body) if appeal.stands else no(_("This call is not open."))

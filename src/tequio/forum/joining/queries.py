@@ -21,13 +21,14 @@ from tequio.forum.models import Body
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.people.queries import Officer, Request
+from tequio.people.vocab import Publicity
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
 
 def public_appeals() -> QuerySet[Appeal]:
-    """Return the calls that everybody reads."""
-    return Appeal.objects.filter(is_public=True).select_related("body__jurisdiction")
+    """Return the calls that were published, and not withdrawn."""
+    return Appeal.objects.filter(state=Publicity.PUBLISHED).select_related("body__jurisdiction")
 
 
 def open_appeals(on: date) -> QuerySet[Appeal]:
@@ -115,7 +116,8 @@ def write_interest(interest: Interest) -> tuple[str, str]:
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what calls and lines of the register some urns name: the public ones."""
     asked, found = list(urns), {}
-    for kind, rows in (("appeal", public_appeals), ("interest", listed_interests)):
+    told = Appeal.objects.exclude(state=Publicity.DRAFT).select_related("body__jurisdiction")
+    for kind, rows in (("appeal", told.all), ("interest", listed_interests)):
         prefix = record.urn(kind, "")
         if ids := [name.removeprefix(prefix) for name in asked if name.startswith(prefix)]:
             for one in rows().filter(public_id__in=ids):

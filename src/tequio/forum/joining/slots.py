@@ -54,7 +54,7 @@ def fill() -> None:
 def show_appeals(body: Body, actor: Actor, _at: datetime) -> Panel | None:
     """Name the calls of a body on its page."""
     may_keep = bodies.keeps(actor, body)
-    found = [one for one in body.appeals.all() if one.is_public or may_keep]
+    found = [one for one in body.appeals.all() if one.stands or may_keep]
     return (
         Panel(80, "forum/joining/_appeals.html", {"appeals": found, "may_keep": may_keep})
         if found or may_keep

@@ -12,7 +12,7 @@ from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import get_language
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from tequio.formalities.correspondence import queries as letters
 from tequio.forum import queries as bodies
@@ -28,23 +28,15 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web import rate
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted, showing_refusals
+from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import keep_private, page
 from tequio.web.process import Process, Status, address_calendar, find_status, say_last_day
-from tequio.web.views.forms import answer_form, ask_to_delete, keep_for_later
+from tequio.web.views.forms import answer_form, keep_for_later
+from tequio.web.views.workflow import WorkflowPages, link_to
 from tequio.web.ways import Link
 
 _EXPRESS = "forum/joining/express.html"
-
-
-def _link_back(thing: Any) -> Link:
-    return Link(thing, thing.get_absolute_url())
-
-
-def _find_kept_appeal(request: Request, public_id: str) -> Appeal:
-    appeal = queries.find_appeal(request, public_id)
-    require(can_keep_body(request.actor, appeal.body))
-    return appeal
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_appeal, "body")
 
 
 def _find_kept_interest(request: Request, public_id: str) -> Any:
@@ -67,6 +59,7 @@ def show_appeal(request: Request, public_id: str) -> HttpResponse:
         is_open=(is_open := policies.can_express_interest(appeal, now())),
         process=_describe_process(appeal, is_open=bool(is_open)),
         may_keep=may_keep,
+        buttons=PAGES.offer(request, appeal),
         mark=record.about(appeal.urn) if appeal.is_public else None,
     )
 
@@ -75,11 +68,12 @@ def _describe_process(appeal: Appeal, *, is_open: bool) -> Process:
     place = appeal.body.jurisdiction
     today = place.day_of(now())
     is_cut_short = appeal.is_public and not is_open and find_status(None, appeal.closes_on, today) == Status.OPEN
+    shut = Status.CANCELLED if appeal.is_withdrawn else Status.CLOSED
     return Process(
         what=_("Call to civil society") + f" · {appeal.body.name}",
         title=appeal.title,
         subject=appeal.urn,
-        status=Status.OPEN if is_open else Status.CLOSED if appeal.is_public else Status.DRAFT,
+        status=Status.OPEN if is_open else shut if appeal.is_public else Status.DRAFT,
         sentence="" if is_cut_short else say_last_day(appeal.closes_on, today),
         calendar_url=address_calendar(place.slug, appeal.public_id) if appeal.closes_on else "",
     )
@@ -119,34 +113,16 @@ def draft_appeal(request: Request, public_id: str) -> HttpResponse:
     body = bodies.find_body(request, public_id)
     require(can_keep_body(request.actor, body))
     form, save = forms.AppealForm(posted(request)), partial(actions.draft_appeal, body=body)
-    return answer_form(request, form, save, title=_("Call on civil society"), back=_link_back(body), then=redirect)
+    return answer_form(request, form, save, title=_("Call on civil society"), back=link_to(body), then=redirect)
 
 
 @login_required
 def change_appeal(request: Request, public_id: str) -> HttpResponse:
     """Change a call, or its last day."""
-    appeal = _find_kept_appeal(request, public_id)
-    form, save = forms.AppealForm(posted(request), appeal=appeal), partial(actions.change_appeal, appeal=appeal)
-    return answer_form(request, form, save, title=_("Correct it"), back=_link_back(appeal), done=_("It was saved."))
-
-
-@login_required
-@require_POST
-def publish_appeal(request: Request, public_id: str) -> HttpResponse:
-    """Publish a call."""
     appeal = queries.find_appeal(request, public_id)
-    with showing_refusals(request):
-        actions.publish_appeal(appeal=appeal, actor=request.actor, at=now())
-    return redirect(appeal)
-
-
-@login_required
-def delete_appeal(request: Request, public_id: str) -> HttpResponse:
-    """Delete a call that was never public, after asking."""
-    appeal = queries.find_appeal(request, public_id)
-    require(policies.can_delete_appeal(request.actor, appeal))
-    delete = partial(actions.delete_appeal, appeal=appeal)
-    return ask_to_delete(request, delete, name=appeal, back=_link_back(appeal), then=appeal.body.get_absolute_url())
+    require(actions.WORKFLOW.can_change(request.actor, appeal))
+    form, save = forms.AppealForm(posted(request), appeal=appeal), partial(actions.WORKFLOW.change, item=appeal)
+    return answer_form(request, form, save, title=_("Correct it"), back=link_to(appeal), done=_("It was saved."))
 
 
 @login_required
@@ -161,7 +137,7 @@ def register_interest(request: Request, public_id: str) -> HttpResponse:
         title=_("Enter a request that came by letter"),
         lede=_("This line is published, and enters the general matters of the next agenda."),
         links=[Link(_("Register a letter"), reverse("formalities:register_letter", args=[request.jurisdiction.slug]))],
-        back=_link_back(appeal),
+        back=link_to(appeal),
         then=redirect,
     )
 
@@ -206,7 +182,7 @@ def list_interest(request: Request, public_id: str) -> HttpResponse:
     )
     save, title = partial(actions.list_interest, interest=interest), _("Enter it in the register")
     lede = _("This line is published, and enters the general matters of the next agenda.")
-    return answer_form(request, form, save, title=title, lede=lede, button=title, back=_link_back(interest))
+    return answer_form(request, form, save, title=title, lede=lede, button=title, back=link_to(interest))
 
 
 @login_required
@@ -220,7 +196,7 @@ def draft_answer(request: Request, public_id: str) -> HttpResponse:
     form = forms.AnswerLetterForm(posted(request), actor=request.actor, initial=start)
     save, title = partial(actions.draft_answer, interest=interest), _("Answer by letter")
     return answer_form(
-        request, form, save, title=title, button=_("See the draft"), back=_link_back(interest), then=redirect
+        request, form, save, title=title, button=_("See the draft"), back=link_to(interest), then=redirect
     )
 
 
@@ -231,7 +207,7 @@ def erase_interest(request: Request, public_id: str, is_whole: bool = True) -> H
     erase = partial(actions.remove_interest if is_whole else actions.erase_contact, interest=interest)
     title = _("Erase this expression of interest") if is_whole else _("Erase its contact and its message")
     told: dict[str, Any] = {"title": title, "button": title, "lede": _("What is erased cannot be recovered.")}
-    back = _link_back(interest.appeal)
+    back = link_to(interest.appeal)
     return answer_form(
         request, RefusableForm(posted(request)), erase, goes=[interest], is_danger=True, back=back, **told
     )

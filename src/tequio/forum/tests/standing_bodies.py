@@ -23,6 +23,6 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.seat_nominee = worlds.nominate(world, world.body_seat, at, "SP/2/2023")
     world.seat_letter = worlds.letter(world, at, "SP/3/2023")
     said = {"kind": "commission", "name": "Comisión de Datos", "parent": board.body, "commitment": world.lab}
-    world.body_commission = actions.publish_body(
-        body=worlds.draft_body(world, at, tasks="Revisar avances", **said), **who
+    world.body_commission = actions.WORKFLOW.publish(
+        item=worlds.draft_body(world, at, tasks="Revisar avances", **said), **who
     )

@@ -18,7 +18,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
         worlds_bodies.coalition(world, at, kind="committee", name=one) for one in names
     )
     world.reform_draft = governance.begin_reform(world.ruled, at)
-    world.reform = actions.publish_reform(reform=governance.begin_reform(world.ruled, at), **by)
+    world.reform = actions.REFORM_WORKFLOW.publish(item=governance.begin_reform(world.ruled, at), **by)
     world.charter = actions.ask_signatures(charter=governance.enact_rules(world.ruled, at), **by)
     clauses = governance.CLAUSES.replace("cada mes", "cada semana")
     said = {"clauses": clauses, "changes": "Más sesiones.", "reform": world.reform}

@@ -61,7 +61,7 @@ def test_a_page_is_printed_once_it_is_public_and_an_addendum_always(world: Any) 
     assert act.address("act_bound") in Client().get(act.get_absolute_url()).text
     assert "2 suplentes" not in read_text(Client().get(act.address("act_bound")).content)
 
-    charters.publish_reform(reform=world.reform, **world.by)
+    charters.REFORM_WORKFLOW.publish(item=world.reform, **world.by)
     bound = Client().get(act.address("act_bound")).content
 
     *_act, addendum, annex, _end = read_text(bound).split("\f")

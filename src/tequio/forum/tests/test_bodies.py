@@ -226,7 +226,7 @@ def test_a_national_space_joins_bodies_of_other_places_and_the_core_leads_to_its
     space = worlds.draft_body(country, AT, kind="national", name="Espacio Nacional", joined=[core])
     assert space.name not in read(core.get_absolute_url(), world.coordination)
 
-    actions.publish_body(body=space, actor=country.coordination, at=AT)
+    actions.WORKFLOW.publish(item=space, actor=country.coordination, at=AT)
 
     assert core.get_absolute_url() in read(space.get_absolute_url())
     assert all(one in read(core.get_absolute_url()) for one in (space.name, "/nl/proyectos-del-nucleo/"))
@@ -303,7 +303,7 @@ def test_a_national_space_seats_institutions_of_the_places_that_it_joins(world: 
 
     seat = actions.add_seat(body=space, values=whose, **who)
     actions.seat_holder(seat=seat, values={"title": "Titular", "office": world.liaison.office}, **who)
-    actions.publish_body(body=space, **who)
+    actions.WORKFLOW.publish(item=space, **who)
 
     assert world.institutions.culture.get_absolute_url() in read(seat.get_absolute_url())
     assert "Name a substitute" in read(seat.get_absolute_url(), world.liaison)

@@ -84,9 +84,9 @@ def test_a_draft_is_private_and_what_was_proposed_never_changes(world: Any, clie
     assert [client.get(charter.get_absolute_url()).status_code, file_of(charter, "pdf").status_code] == [404, 404]
     assert charter.title not in client.get(world.board.body.get_absolute_url()).content.decode()
     with pytest.raises(Denied):
-        actions.propose_charter(charter=charter, actor=world.liaison, at=AT)
+        actions.CHARTER_WORKFLOW.publish(item=charter, actor=world.liaison, at=AT)
 
-    actions.propose_charter(charter=charter, **world.by)
+    actions.CHARTER_WORKFLOW.publish(item=charter, **world.by)
 
     page = client.get(charter.get_absolute_url()).content.decode()
     assert all(one in page for one in ("<h2>Capítulo I. Integración</h2>", "Artículo 2.</a>", "&lt;script&gt;"))
@@ -177,12 +177,12 @@ def test_an_earlier_version_stays_and_the_new_one_says_what_changed(world: Any, 
     first = enact_rules(world.board, AT, date(2023, 1, 30))
     second = draft_rules(world.board, AT, clauses=CLAUSES.replace("cada mes", "cada semestre"))
     with pytest.raises(Refused):
-        actions.propose_charter(charter=second, **world.by)
+        actions.CHARTER_WORKFLOW.publish(item=second, **world.by)
     said = {"title": second.title, "clauses": second.clauses, "changes": "Menos sesiones.", "revision": 0}
     actions.change_charter(charter=second, values=said, **world.by)
     with pytest.raises(Refused):
         actions.change_charter(charter=second, values=said, **world.by)
-    actions.propose_charter(charter=second, **world.by)
+    actions.CHARTER_WORKFLOW.publish(item=second, **world.by)
     with pytest.raises(Refused):
         actions.enact_charter(charter=second, in_force_on=date(2022, 1, 1), basis="En sesión.", **world.by)
 
@@ -201,7 +201,7 @@ def test_an_earlier_version_stays_and_the_new_one_says_what_changed(world: Any, 
 def test_a_withdrawn_version_says_why_is_signed_no_more_and_makes_way(world: Any, client: Client) -> None:
     charter = actions.ask_signatures(charter=propose_rules(world.board, AT), **world.by)
 
-    actions.withdraw_charter(charter=charter, reason="Faltó un capítulo.", **world.by)
+    actions.CHARTER_WORKFLOW.withdraw(item=charter, reason="Faltó un capítulo.", **world.by)
 
     assert "Faltó un capítulo." in client.get(charter.get_absolute_url()).content.decode()
     assert Charter.objects.get().sheet is None
@@ -214,7 +214,7 @@ def test_a_withdrawn_version_says_why_is_signed_no_more_and_makes_way(world: Any
 def test_a_brought_pdf_is_private_until_it_is_proposed_and_is_what_the_parties_sign(world: Any, client: Client) -> None:
     written = draft_rules(world.board, AT, clauses="Primera. Lo que dice el archivo.")
     pdf = exports.write_rules(written)
-    actions.delete_charter(charter=written, **world.by)
+    actions.CHARTER_WORKFLOW.delete(item=written, **world.by)
     keeper, form = browser(world.coordination), world.board.body.address("draft_charter")
     refused = keeper.post(form, {"title": "Lineamientos", "upload": SimpleUploadedFile("reglas.txt", b"Reglas")})
     assert "guarda el archivo como PDF" in refused.content.decode()
@@ -224,7 +224,9 @@ def test_a_brought_pdf_is_private_until_it_is_proposed_and_is_what_the_parties_s
     charter = Charter.objects.get()
     assert charter.file
     assert client.get(charter.file.get_absolute_url()).status_code == 404
-    signed = actions.ask_signatures(charter=actions.propose_charter(charter=charter, **world.by), **world.by).instrument
+    signed = actions.ask_signatures(
+        charter=actions.CHARTER_WORKFLOW.publish(item=charter, **world.by), **world.by
+    ).instrument
     assert client.get(charter.file.get_absolute_url()).getvalue().startswith(b"%PDF")
     assert signed
     assert signed.sha256 == charter.file.public_copy_id
@@ -239,7 +241,7 @@ def test_a_reform_has_its_meeting_topics_proposals_and_state_as_a_page_and_a_pap
     assert file_of(reform, "pdf").status_code == 404
     assert reform.title not in client.get(meeting.get_absolute_url()).content.decode()
 
-    reform = actions.publish_reform(reform=reform, **world.by)
+    reform = actions.REFORM_WORKFLOW.publish(item=reform, **world.by)
     said = {"text": "Fijar la asistencia.", "proposal": "Tres faltas se avisan.", "state": "taken"}
     browser(world.coordination).post(f"{reform.get_absolute_url()}temas/2/", said | {"revision": reform.revision})
 
@@ -263,7 +265,9 @@ def test_a_topic_leaves_a_draft_but_not_a_public_reform_and_none_is_added_twice(
 
     reform = actions.change_topic(reform=reform, number=1, values=gone | {"revision": reform.revision}, **world.by)
     more = {"title": reform.title, "topics": "FIJAR la asistencia.\n• Foros", "revision": reform.revision}
-    reform = actions.publish_reform(reform=actions.change_reform(reform=reform, values=more, **world.by), **world.by)
+    reform = actions.REFORM_WORKFLOW.publish(
+        item=actions.change_reform(reform=reform, values=more, **world.by), **world.by
+    )
 
     assert list(reform.topics.values_list("number", "text")) == [(1, "Fijar la asistencia."), (2, "Foros")]
     with pytest.raises(Refused):

@@ -22,7 +22,7 @@ from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.tests import worlds_letters
 from tequio.forum import actions as bodies
 from tequio.forum.acts.models import Act
-from tequio.forum.charter.actions import open_reform, publish_reform
+from tequio.forum.charter.actions import REFORM_WORKFLOW, open_reform
 from tequio.forum.floor.queries import read_floor
 from tequio.forum.followup.queries import open_agreements
 from tequio.forum.importing.models import BroughtAct
@@ -335,7 +335,7 @@ def test_the_eighteenth_session_of_guanajuato_needs_no_correction(world: Any, ki
     for label in labels:
         values = {"label": label, "sector": "academia", "facilitates": label == labels[-1]}
         bodies.add_seat(body=body, values=values, **by)
-    world.body = bodies.publish_body(body=body, **by)
+    world.body = bodies.WORKFLOW.publish(item=body, **by)
     floor: Any = read_floor(import_act(world, KINDS[kind](path.read_text()), lapsed="followed"))
 
     assert (floor.opening.frozen["present"], floor.opening.frozen["seats"], floor.quorum.present) == (7, 9, 8)
@@ -355,7 +355,7 @@ def test_an_agreement_annexes_public_pages_and_the_act_keeps_its_legal_basis(wor
         (error,) = list_errors(send(world, bring(world), **said | {"agreements-1-pages": url}))
         assert "no es una página pública" in error
         if not reform.is_public:
-            reform = publish_reform(reform=reform, **by)
+            reform = REFORM_WORKFLOW.publish(item=reform, **by)
 
     told = import_act(world, **said).act.document
 

@@ -49,30 +49,44 @@ def read(w):
 def test_a_call_is_private_until_published_and_then_corrected_with_a_reason(w):
     said = halls.CALL | {"legal_basis": "artículo 3", "closes_on": TODAY}
     appeal = actions.draft_appeal(body=w.body, values=said, **w.who)
-    by = w.who | {"appeal": appeal}
-    saved(actions.change_appeal(values={"text": "Ven."}, reason="Nada.", **by), **said | {"text": "Ven."}, reason="")
+    by = w.who | {"item": appeal}
+    saved(actions.WORKFLOW.change(values={"text": "Ven."}, reason="Nada.", **by), **said | {"text": "Ven."}, reason="")
     traced(appeal, "appeal-kept", data={"what": "drafted"})
     assert (record.entries_of(appeal.urn).count(), queries.resolve_urns([appeal.urn, w.interest.urn])) == (0, {})
     assert not policies.can_list_interest(w.keeper, appeal)
     unless(partial(policies.can_publish_appeal, w.keeper, appeal), w.body, is_public=False)
-    digest = queries.write_appeal(actions.publish_appeal(**by))[1]
+    digest = queries.write_appeal(actions.WORKFLOW.publish(**by))[1]
     stated(appeal, "appeal-published", text=digest)
     with in_silence():
-        actions.publish_appeal(**by)
-        actions.change_appeal(values={}, **by)
+        actions.WORKFLOW.publish(**by)
+        actions.WORKFLOW.change(values={}, **by)
     with pytest.raises(Refused):
-        actions.change_appeal(values={"closes_on": None}, **by)
-    saved(actions.change_appeal(values={"closes_on": None}, reason="Sigue.", **by), reason="Sigue.", revision=2)
+        actions.WORKFLOW.change(values={"closes_on": None}, **by)
+    saved(actions.WORKFLOW.change(values={"closes_on": None}, reason="Sigue.", **by), reason="Sigue.", revision=2)
     stated(appeal, "appeal-corrected", text=queries.write_appeal(reread(appeal))[1])
-    actions.delete_appeal(appeal=put(appeal, is_public=False), **w.who)
+    actions.WORKFLOW.delete(item=put(appeal, state="draft"), **w.who)
     assert list(w.body.appeals.all()) == [w.appeal]
+
+
+def test_a_call_is_withdrawn_only_while_nobody_has_answered_and_then_takes_nothing(w):
+    withdraw = partial(actions.WORKFLOW.withdraw, item=w.appeal, reason="Se repetía.", **w.who)
+    with denied("Somebody has answered it"):
+        withdraw()
+    actions.remove_interest(interest=w.interest, **w.who)
+    gone = withdraw()
+    assert gone not in queries.public_appeals()
+    assert not slots.show_appeals(w.body, w.citizen, AT)
+    assert not policies.can_express_interest(gone, AT)
+    assert not policies.can_list_interest(w.keeper, gone)
+    assert list(queries.resolve_urns([gone.urn])) == [gone.urn]
 
 
 def test_a_call_is_open_through_its_last_day_while_its_body_lasts(w):
     for ask in (partial(slots.list_open_appeals, w.place, TODAY), partial(policies.can_express_interest, w.appeal, AT)):
-        unless(ask, w.appeal, closes_on=TODAY - DAY, is_public=False)
+        unless(ask, w.appeal, closes_on=TODAY - DAY, state="withdrawn")
+        unless(ask, w.appeal, state="draft")
         unless(ask, w.body, dissolved_on=TODAY)
-    unless(partial(slots.show_appeals, w.body, w.citizen, AT), w.appeal, is_public=False)
+    unless(partial(slots.show_appeals, w.body, w.citizen, AT), w.appeal, state="draft")
     said = halls.GROUP | {"contact": "Persona Dos", "message": "Vamos", "legal_basis": "artículo 8"}
     send = partial(actions.express_interest, appeal=w.appeal, values=said, language="en", actor=w.citizen)
     saved(first := send(at=AT + 14 * HOUR), **said, language="en", dated_on=TODAY, is_listed=False)

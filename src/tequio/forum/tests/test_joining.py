@@ -31,7 +31,7 @@ def _build(at: datetime) -> SimpleNamespace:
     world.board, world.who = worlds.secretariat(world, at, seats=3), {"actor": world.coordination, "at": at}
     said = {"title": "Súmate", "text": "Buscamos grupos.", "closes_on": at.date()}
     draft = actions.draft_appeal(body=world.board.body, values=said, **world.who)
-    world.appeal = actions.publish_appeal(appeal=draft, **world.who)
+    world.appeal = actions.WORKFLOW.publish(item=draft, **world.who)
     world.form = f"{world.appeal.get_absolute_url()}participar/"
     return world
 
@@ -124,7 +124,7 @@ def test_the_front_page_invites_to_the_calls_that_are_open_and_leads_to_the_bodi
         return [one.get_absolute_url() in Client().get("/nl/").text for one in (world.appeal, lasting)]
 
     assert invited() == [True, False]
-    actions.publish_appeal(appeal=lasting, **world.who)
+    actions.WORKFLOW.publish(item=lasting, **world.who)
     assert invited() == [True, True]
     with clock.frozen(at + timedelta(days=2)):
         assert invited() == [False, True]

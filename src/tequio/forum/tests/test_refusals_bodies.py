@@ -44,11 +44,11 @@ def test_a_commission_follows_its_body_and_has_no_commissions(world, at):
     with refused("government's bodies, not for another commission", "parent"):
         draft_body(world, at, kind="commission", parent=commission)
     with refused("Publish first the body"):
-        actions.publish_body(body=commission, **world.who)
-    with refused("Delete first what belongs to it: Comisión de datos"):
-        actions.delete_body(body=body, **world.who)
-    actions.publish_body(body=body, **world.who)
-    assert actions.publish_body(body=commission, **world.who).is_public
+        actions.WORKFLOW.publish(item=commission, **world.who)
+    with refused("“Comisión de datos” belongs to it"):
+        actions.WORKFLOW.delete(item=body, **world.who)
+    actions.WORKFLOW.publish(item=body, **world.who)
+    assert actions.WORKFLOW.publish(item=commission, **world.who).is_public
 
 
 @pytest.mark.slow
@@ -66,7 +66,7 @@ def test_offices_and_letters_of_another_place_are_not_taken(world, at):
     other = people.mexico(at)
     foreign = letter(other, at, "MX/1/2023")
     appeal = joining.draft_appeal(body=world.body, values={"title": "Súmate", "text": "Ven."}, **world.who)
-    joining.publish_appeal(appeal=appeal, **world.who)
+    joining.WORKFLOW.publish(item=appeal, **world.who)
     with refused("a role in this government", "secretary"):
         actions.change_body(body=world.body, values={"secretary": other.liaison.office}, **world.who)
     with refused("one of this government's letters", "letter"):
@@ -82,7 +82,7 @@ def test_only_a_public_body_is_dissolved_and_on_a_day_of_its_life(world, at):
     dissolve = partial(actions.dissolve_body, body=body, reason="Terminó.", **world.who)
     with refused("never public"):
         dissolve()
-    actions.publish_body(body=body, **world.who)
+    actions.WORKFLOW.publish(item=body, **world.who)
     for day in (at.date() - DAY, at.date() + DAY):
         with refused("between its foundation and today", "on"):
             dissolve(on=day)

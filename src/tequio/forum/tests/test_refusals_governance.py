@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import SimpleUploadedFile
 
 from tequio.files.tests.people import pdf
 from tequio.formalities.tests import worlds_letters
-from tequio.forum.actions import publish_body
+from tequio.forum.actions import WORKFLOW
 from tequio.forum.charter import actions as charters
 from tequio.forum.charter.vocab import LONGEST_RULES, LONGEST_TOPIC, MOST_TOPICS
 from tequio.forum.joining import actions as joining
@@ -33,15 +33,15 @@ def test_a_body_in_draft_publishes_nothing_and_one_without_seats_neither_signs_n
     world.body = draft_body(world, at, name="Mesa")
     rules, reform = draft_rules(world, at), begin_reform(world, at)
     with refused("Publish the body first"):
-        charters.propose_charter(charter=rules, **world.who)
+        charters.CHARTER_WORKFLOW.publish(item=rules, **world.who)
     with refused("Publish the body first"):
-        charters.publish_reform(reform=reform, **world.who)
+        charters.REFORM_WORKFLOW.publish(item=reform, **world.who)
     with refused("Publish the body first"):
         rotate(world, at)
     with denied("Publish the body first"):
         convened(world, at)
-    publish_body(body=world.body, **world.who)
-    charters.propose_charter(charter=rules, **world.who)
+    WORKFLOW.publish(item=world.body, **world.who)
+    charters.CHARTER_WORKFLOW.publish(item=rules, **world.who)
     with refused("no seat has a titular"):
         charters.ask_signatures(charter=rules, **world.who)
     with refused("seats that this body has", "seats"):
@@ -82,11 +82,11 @@ def test_a_reform_that_was_published_is_neither_overwritten_nor_deleted(world, a
     topic = {"text": "Crear mesas.", "proposal": "", "state": "open", "revision": reform.revision}
     with refused("how it stands", "state"):
         charters.change_topic(reform=reform, number=1, values=topic | {"state": "unknown"}, **world.who)
-    charters.publish_reform(reform=reform, **world.who)
+    charters.REFORM_WORKFLOW.publish(item=reform, **world.who)
     with refused("Somebody else saved"):
         charters.change_topic(reform=reform, number=1, values=topic, **world.who)
-    with denied("public already"):
-        charters.delete_reform(reform=reform, **world.who)
+    with denied("it has been public"):
+        charters.REFORM_WORKFLOW.delete(item=reform, **world.who)
 
 
 def test_the_last_turn_is_handed_to_nobody(world, at):
@@ -103,21 +103,21 @@ def test_a_contact_point_says_who_is_reached_and_how(world):
 
 def test_a_call_to_join_is_not_emptied_overwritten_or_deleted_once_public(world):
     appeal = joining.draft_appeal(body=world.body, values=APPEAL, **world.who)
-    change = partial(joining.change_appeal, appeal=appeal, revision=appeal.revision, **world.who)
+    change = partial(joining.WORKFLOW.change, item=appeal, revision=appeal.revision, **world.who)
     for field in APPEAL:
-        with refused("Write something", field):
+        with refused("cannot be blank", field):
             change(values={field: " "})
     change(values={"title": "Participa"})
     with refused("Somebody else saved"):
         change(values={"title": "Únete"})
-    joining.publish_appeal(appeal=appeal, **world.who)
+    joining.WORKFLOW.publish(item=appeal, **world.who)
     with denied("cannot be deleted: it has been public"):
-        joining.delete_appeal(appeal=appeal, **world.who)
+        joining.WORKFLOW.delete(item=appeal, **world.who)
 
 
 def test_a_group_is_listed_by_a_name_without_its_mail_and_answered_once(world, at):
     appeal = joining.draft_appeal(body=world.body, values=APPEAL, **world.who)
-    joining.publish_appeal(appeal=appeal, **world.who)
+    joining.WORKFLOW.publish(item=appeal, **world.who)
     said = {"applicant": "Colectivo del Río", "signatories": 12, "email": "rio@example.org"}
     interest = joining.express_interest(appeal=appeal, values=said, actor=people.STRANGER, at=at)
     for name, words in ((" ", "Write something"), ("Colectivo rio@example.org", "take out the email address")):

@@ -33,7 +33,7 @@ def test_a_public_body_changes_with_its_reason_and_a_new_revision(w):
     saved(w.body, quorum="all", revision=2)
     stated(w.body, "procedure-changed")
     with in_silence():
-        actions.publish_body(body=w.body, **w.who)
+        actions.WORKFLOW.publish(item=w.body, **w.who)
     with refused("Somebody else"):
         actions.change_body(body=w.body, values={}, revision=1, **w.who)
     commission = draft_body(w, AT, kind="commission", parent=w.body)  # named as its body: they are no siblings
@@ -95,7 +95,7 @@ def test_only_a_draft_loses_a_seat_or_is_deleted(w):
     actions.delete_seat(seat=w.seat, **w.who)
     assert list(w.body.seats.all()) == w.seats[::2]
     traced(w.body, "body-drafted", after={"body": w.body.name, "seat": w.seat.urn})
-    actions.delete_body(body=w.body, **w.who)
+    actions.WORKFLOW.delete(item=w.body, **w.who)
     assert not w.place.bodies.exists()
     traced(w.body, "body-deleted")
 

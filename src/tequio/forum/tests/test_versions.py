@@ -36,8 +36,8 @@ w = halls.ended
 
 def test_each_state_of_a_version_allows_its_own_steps(w):
     for may, states in (
-        (policies.can_edit_charter, ["draft"]),
-        (policies.can_withdraw_charter, ["proposed"]),
+        (actions.CHARTER_WORKFLOW.can_change, ["draft"]),
+        (actions.CHARTER_WORKFLOW.can_withdraw, ["proposed"]),
         (policies.can_enact_charter, ["proposed", "enacted"]),
         (policies.can_ask_signatures, ["proposed", "enacted"]),
     ):
@@ -54,13 +54,13 @@ def test_one_version_at_a_time_is_written_proposed_and_withdrawn(w):
         actions.change_charter(charter=charter, values=said | {"revision": 0}, actor=w.keeper, at=AT - DAY)
     with refused("under way"):
         draft_rules(w, AT)
-    charter = actions.propose_charter(charter=charter, **w.who)
+    charter = actions.CHARTER_WORKFLOW.publish(item=charter, **w.who)
     told = queries.charter_document(reread(charter))
     holds(told, **said | {"reform": said["reform"].urn}, dated_on="2023-06-12", number=1, state="proposed")
     stated(charter, "charter-proposed", number=1, text=encode_document(told)[1])
     with refused("under way"):
         draft_rules(w, AT)
-    stated(actions.withdraw_charter(charter=charter, reason="Faltó.", **w.who), "charter-withdrawn")
+    stated(actions.CHARTER_WORKFLOW.withdraw(item=charter, reason="Faltó.", **w.who), "charter-withdrawn")
     assert queries.find_earlier(draft_rules(w, AT)) is None
 
 
@@ -122,7 +122,7 @@ def test_the_titulars_of_today_sign_and_all_of_them_must(w, monkeypatch):
     put(charter.sheet, state="complete", completed_at=AT)
     with refused("wait for all signatures", "agreement"):
         actions.enact_charter(charter=charter, in_force_on=TODAY, **w.who)
-    assert reread(actions.withdraw_charter(charter=charter, reason="No.", **w.who)).sheet
+    assert reread(actions.CHARTER_WORKFLOW.withdraw(item=charter, reason="No.", **w.who)).sheet
 
 
 def test_no_draft_is_listed_named_or_printed(w):
@@ -168,7 +168,7 @@ def test_a_reform_is_stated_whenever_it_changes_in_public(w):
     told = reform_document(actions.change_reform(values=said | {"title": "Otra", "state": ""}, **by))
     holds(told, title="Otra", considerations="Urge.", state="presented", topics=[topic])
     stated(reform, "reform-told", text=encode_document(told)[1])
-    actions.delete_reform(reform=put(reform, is_public=False), **w.who)
+    actions.REFORM_WORKFLOW.delete(item=put(reform, is_public=False), **w.who)
     assert not w.body.reforms.exists()
 
 

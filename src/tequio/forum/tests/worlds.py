@@ -32,7 +32,7 @@ def secretariat(world: SimpleNamespace, at: datetime, *, seats: int = 9, **proce
         board.seats.append(actions.add_seat(body=body, values=whose | {"presides": order == 1}, **who))
         sitting = {"title": f"Representante {order}", "office": office, "since": at - timedelta(days=400)}
         board.titulars.append(actions.seat_holder(seat=board.seats[-1], values=sitting, **who))
-    board.body = actions.publish_body(body=body, **who)
+    board.body = actions.WORKFLOW.publish(item=body, **who)
     return board
 
 

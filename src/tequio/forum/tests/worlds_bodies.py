@@ -31,7 +31,7 @@ def coalition(world: SimpleNamespace, at: datetime, **values: Any) -> SimpleName
         said = {"title": f"Titular {n}", "office": one.office, "since": at - timedelta(days=30)}
         board.seats.append(seat)
         board.titulars.append(actions.seat_holder(seat=seat, values=said, **who))
-    board.body = actions.publish_body(body=board.body, **who)
+    board.body = actions.WORKFLOW.publish(item=board.body, **who)
     return board
 
 

@@ -26,7 +26,7 @@ def draft_rules(board: SimpleNamespace, at: datetime, **values: Any) -> Charter:
 
 def propose_rules(board: SimpleNamespace, at: datetime, **values: Any) -> Charter:
     """Write the next version and make it public."""
-    return charters.propose_charter(charter=draft_rules(board, at, **values), actor=board.keeper, at=at)
+    return charters.CHARTER_WORKFLOW.publish(item=draft_rules(board, at, **values), actor=board.keeper, at=at)
 
 
 def enact_rules(board: SimpleNamespace, at: datetime, on: date | None = None, **values: Any) -> Charter:

@@ -25,10 +25,13 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.bars import make_bars
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
+
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_body, lambda request, **_keys: BODIES.link(request).url)
 
 
 @require_safe
@@ -44,6 +47,7 @@ def show_body(request: Request, public_id: str, slug: str) -> HttpResponse:
         body=body,
         description=body.purpose,
         may_change=may_change,
+        buttons=may_change and PAGES.offer(request, body),
         panels=queries.panels_of(body, request.actor, at),
         mark=record.about(body.urn) if body.is_public else None,
         **_tell_members(body, at),
@@ -147,22 +151,6 @@ def change_procedure(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def publish_body(request: Request, public_id: str) -> HttpResponse:
-    """Make a body public, after asking."""
-    body, title = _find_to_change(request, public_id), _("Publish the body")
-    return answer_form(
-        request,
-        RefusableForm(posted(request)),
-        partial(actions.publish_body, body=body),
-        title=title,
-        lede=_("Its seats and who holds them become public. It can no longer be deleted, and changes need a reason."),
-        button=title,
-        back=Link(body, body.get_absolute_url()),
-        done=_("The body is public now."),
-    )
-
-
-@login_required
 def dissolve_body(request: Request, public_id: str) -> HttpResponse:
     """Say that a body meets no more."""
     body, title = _find_to_change(request, public_id), _("Dissolve the body")
@@ -176,15 +164,6 @@ def dissolve_body(request: Request, public_id: str) -> HttpResponse:
         is_danger=True,
         back=link_body(body),
     )
-
-
-@login_required
-def delete_body(request: Request, public_id: str) -> HttpResponse:
-    """Delete a body that was never public, after asking."""
-    body = queries.find_body(request, public_id)
-    require(policies.can_delete_draft(request.actor, body))
-    delete, then = partial(actions.delete_body, body=body), BODIES.link(request).url
-    return ask_to_delete(request, delete, name=body, goes=body.seats.all(), back=link_body(body), then=then)
 
 
 def link_body(body: Body) -> Link:

@@ -6,10 +6,12 @@ from collections.abc import Iterable, Mapping
 from copy import copy
 from dataclasses import fields
 from datetime import datetime
+from functools import reduce
+from operator import or_
 from typing import Any, ClassVar, Generic, TypeVar
 
 from django.db import transaction
-from django.db.models import PROTECT, ProtectedError
+from django.db.models import PROTECT, Exists, ProtectedError
 from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
@@ -127,11 +129,14 @@ class Workflow(Generic[T]):
 
     def check_unused(self, item: T) -> None:
         """Raise Refused while something else belongs to it. Its page says so instead of offering to delete it."""
-        for link in item._meta.get_fields(include_hidden=True):
-            if getattr(link, "on_delete", None) is PROTECT:
-                table: Any = link.related_model
-                if held := table._base_manager.filter(**{link.remote_field.name: item}).first():  # type: ignore[union-attr]
-                    raise refuse_deletion(ProtectedError("", {held}))
+        links: list[Any] = [one for one in item._meta.get_fields(include_hidden=True) if one.auto_created]
+        holders = [
+            one.related_model._base_manager.filter(**{one.remote_field.name: item})
+            for one in links
+            if getattr(one, "on_delete", None) is PROTECT
+        ]
+        if holders and type(item)._base_manager.filter(reduce(or_, map(Exists, holders)), pk=item.pk).exists():
+            raise refuse_deletion(ProtectedError("", {one for rows in holders for one in rows[:1]}))
 
     def find_obstacle(self, item: T, step: str, at: datetime) -> str:
         """Return why "publish", "restore" or "delete" would be refused now whatever is typed, or nothing."""

@@ -3,8 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from copy import copy
 from dataclasses import dataclass, field
-from functools import partial
+from functools import cache, partial
 from typing import Any
 
 from django.contrib import messages
@@ -45,16 +46,17 @@ class WorkflowPages:
     """The views of one `people.actions.Workflow`.
 
     Both functions take the request and the arguments of its address. `find` returns the thing, or raises Http404;
-    `find_list` returns where one goes once it is deleted.
+    `find_list` returns where one goes once it is deleted, or is the name of the field that holds what it belongs to.
     """
 
     workflow: Any
     find: Callable[..., Any]
-    find_list: Callable[..., str]
+    find_list: Callable[..., str] | str
 
     def offer(self, request: Any, item: Any) -> Buttons:
         """Return the steps that the reader can take now, and no other."""
-        flow, buttons = self.workflow, Buttons(revision=item.revision)
+        flow, buttons = copy(self.workflow), Buttons(revision=item.revision)
+        flow.can_keep = cache(flow.can_keep)  # each step asks it, and it may cost a query
         steps = ("restore",) if item.is_withdrawn else ("change", "withdraw")
         for step in steps if item.is_public else ("publish", "change", "delete"):
             if not getattr(flow, f"can_{step}")(request.actor, item):
@@ -96,6 +98,8 @@ class WorkflowPages:
             says_why and flow.is_restorable,
         )
         lede = _("It leaves the public lists. Its page stays, and says that it was withdrawn.")
+        if any(one.is_listed for one in flow.withdrawn.shown):
+            lede = _("Its page stays, with the reason.")
         lede += " " + (_("You can publish it again later.") if returns else _("This cannot be undone."))
         told = {"lede": lede, "is_danger": True, "done": _("It was withdrawn.")}
         return self._ask(request, item, "withdraw", form, _("Withdraw “%(name)s”?"), _("Withdraw"), **told)
@@ -109,7 +113,8 @@ class WorkflowPages:
             messages.error(request, obstacle)
             return redirect(item)
         delete, goes = partial(self.workflow.delete, item=item), self.workflow.list_warnings(item, "delete")
-        listed = self.find_list(request, *args, **keys)
+        above = self.find_list
+        listed = getattr(item, above).get_absolute_url() if isinstance(above, str) else above(request, *args, **keys)
         return ask_to_delete(request, delete, name=item, goes=goes, back=link_to(item), then=listed)
 
     def _restore(self, request: Any, item: Any) -> HttpResponse:

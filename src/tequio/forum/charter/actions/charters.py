@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from typing import Any
 
@@ -26,11 +26,68 @@ from tequio.forum.vocab import Capacity
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.locking import lock_row, reload_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.reason import take_reason
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.record.actions import audit, record
+
+
+class CharterWorkflow(Workflow[Charter]):
+    """The life of a version: publishing proposes it. It is never corrected: another version follows."""
+
+    model = Charter
+    drafted, deleted = events.CharterDrafted, events.CharterDeleted
+    published, withdrawn = events.CharterProposed, events.CharterWithdrawn
+
+    def can_keep(self, actor: Actor, item: Charter) -> Decision:
+        return can_change_body(actor, item.body)
+
+    def can_change(self, actor: Actor, item: Charter) -> Decision:
+        if item.is_public:
+            return no(_("This version is public and its text cannot be changed: write another version."))
+        return self.can_keep(actor, item)
+
+    def can_withdraw(self, actor: Actor, item: Charter) -> Decision:
+        if item.state != CharterState.PROPOSED:
+            return no(_("Only a version that waits for approval can be withdrawn."))
+        return self.can_keep(actor, item)
+
+    def lock(self, item: Charter) -> Charter:
+        """Lock the body, since one version is judged against the others, and read the version again."""
+        lock_row(Body.objects, item.body_id)
+        return reload_row(queries.charters(), item.pk)
+
+    def hash_words(self, item: Charter) -> str:
+        return encode_document(queries.charter_document(item))[1]
+
+    def describe_facts(self, item: Charter) -> dict[str, Any]:
+        return {"body": item.body.urn, "number": item.number}
+
+    def check_ready(self, item: Charter, at: datetime) -> None:
+        if not item.body.is_public:
+            raise Refused(None, _("Publish the body first."))
+        if item.file and item.file.is_private:
+            said = _("Its file may hold personal data: decide first who can read it, or upload another one.")
+            raise Refused(None, said)
+        if not item.changes and queries.find_earlier(item):
+            raise Refused("changes", _("Say first what changes from the rules that it replaces."))
+
+    def list_warnings(self, item: Charter, step: str) -> Iterable[Any]:
+        if step == "publish":
+            yield _("It becomes public and its text can no longer be changed. It waits for the body's next agenda.")
+        elif step == "withdraw" and item.sheet and item.sheet.completed_at is None:
+            yield _("Its signature sheet becomes void: nobody else can sign it.")
+
+    def prepare(self, item: Charter, step: str, actor: Actor, at: datetime) -> None:
+        if step == "publish":
+            item.dated_on = item.jurisdiction.day_of(at)
+        elif step == "withdraw" and item.sheet and item.sheet.completed_at is None:
+            signing.void_instrument(instrument=item.sheet, reason=item.reason, actor=actor, at=at)
+
+
+CHARTER_WORKFLOW = CharterWorkflow()
 
 
 @examine_first
@@ -49,7 +106,7 @@ def draft_charter(*, body: Body, values: Mapping[str, Any], actor: Actor, at: da
     charter = Charter(body=body, number=newest.number + 1 if newest else 1)
     _fill_charter(charter, values, actor, at)
     charter.save()
-    audit(events.CharterDrafted(**_name_charter(charter), after={"title": charter.title}), actor=actor, at=at)
+    audit(events.CharterDrafted(**charter.envelope, after={"title": charter.title}), actor=actor, at=at)
     return charter
 
 
@@ -57,50 +114,19 @@ def draft_charter(*, body: Body, values: Mapping[str, Any], actor: Actor, at: da
 @transaction.atomic
 def change_charter(*, charter: Charter, values: Mapping[str, Any], actor: Actor, at: datetime) -> Charter:
     """Change a draft. `values` as in draft_charter, with the revision that was read and, if so, drops_file."""
-    charter = _lock_charter(charter)
-    require(policies.can_edit_charter(actor, charter))
-    if values["revision"] != charter.revision:
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
+    charter = CHARTER_WORKFLOW.lock(charter)
+    require(CHARTER_WORKFLOW.can_change(actor, charter))
+    charter.check_revision(values["revision"])
     _fill_charter(charter, values, actor, at)
     if not has_changes(charter):
         return charter
-    charter.revision += 1
-    charter.save()
-    audit(events.CharterDrafted(**_name_charter(charter), after={"title": charter.title}), actor=actor, at=at)
-    return charter
-
-
-@transaction.atomic
-def delete_charter(*, charter: Charter, actor: Actor, at: datetime) -> None:
-    """Delete a version that was never public."""
-    charter = _lock_charter(charter)
-    require(policies.can_edit_charter(actor, charter))
-    trace = events.CharterDeleted(**_name_charter(charter), before={"title": charter.title})
-    charter.delete()
-    audit(trace, actor=actor, at=at)
-
-
-@transaction.atomic
-def propose_charter(*, charter: Charter, actor: Actor, at: datetime) -> Charter:
-    """Make a version public, for good, and let it wait for the body's next agenda."""
-    charter = _lock_charter(charter)
-    require(policies.can_edit_charter(actor, charter))
-    if not charter.body.is_public:
-        raise Refused(None, _("Publish the body first."))
-    if charter.file and charter.file.is_private:
-        raise Refused(None, _("Its file may hold personal data: decide first who can read it, or upload another one."))
-    if not charter.changes and queries.find_earlier(charter):
-        raise Refused("changes", _("Say first what changes from the rules that it replaces."))
-    charter.state, charter.dated_on = CharterState.PROPOSED, charter.body.jurisdiction.day_of(at)
-    charter.save()
-    record(events.CharterProposed(**_cite_charter(charter), body=charter.body.urn), actor=actor, at=at)
-    return charter
+    return CHARTER_WORKFLOW.save_revision(charter, "", None, actor, at)
 
 
 @transaction.atomic
 def ask_signatures(*, charter: Charter, actor: Actor, at: datetime) -> Charter:
     """Freeze a version's PDF and put it to whoever is titular of each seat now. Raises Refused without any."""
-    charter = _lock_charter(charter)
+    charter = CHARTER_WORKFLOW.lock(charter)
     require(policies.can_ask_signatures(actor, charter))
     place = charter.body.jurisdiction
     lines = [
@@ -120,7 +146,7 @@ def ask_signatures(*, charter: Charter, actor: Actor, at: datetime) -> Charter:
         jurisdiction=place, about=charter.urn, title=str(charter), pdf=pdf, signatories=lines, actor=actor, at=at
     )
     charter.save()
-    record(events.CharterPutToSign(**_cite_charter(charter)), actor=actor, at=at)
+    record(CHARTER_WORKFLOW.build_event(events.CharterPutToSign, charter), actor=actor, at=at)
     return charter
 
 
@@ -139,7 +165,7 @@ def enact_charter(
 
     Raises Refused unless an agreement approved it, all its parties signed, or `basis` says how it was approved.
     """
-    charter = _lock_charter(charter)
+    charter = CHARTER_WORKFLOW.lock(charter)
     require(policies.can_enact_charter(actor, charter))
     was_enacted = charter.state == CharterState.ENACTED
     charter.state, charter.in_force_on = CharterState.ENACTED, in_force_on
@@ -150,49 +176,21 @@ def enact_charter(
     if was_enacted:
         charter.reason = take_reason(reason)
     charter.save()
-    record(events.CharterEnacted(**_cite_charter(charter), on=in_force_on), actor=actor, at=at)
-    return charter
-
-
-@transaction.atomic
-def withdraw_charter(*, charter: Charter, reason: str, actor: Actor, at: datetime) -> Charter:
-    """Take back a version that was proposed; its page stays, with the reason, and nobody else signs it."""
-    charter = _lock_charter(charter)
-    require(policies.can_withdraw_charter(actor, charter))
-    charter.state, charter.reason = CharterState.WITHDRAWN, take_reason(reason)
-    charter.save()
-    if charter.sheet and charter.sheet.completed_at is None:
-        signing.void_instrument(instrument=charter.sheet, reason=charter.reason, actor=actor, at=at)
-    record(events.CharterWithdrawn(**_cite_charter(charter)), actor=actor, at=at)
+    record(CHARTER_WORKFLOW.build_event(events.CharterEnacted, charter, on=in_force_on), actor=actor, at=at)
     return charter
 
 
 @transaction.atomic
 def suspend_charter(*, charter: Charter, actor: Actor, at: datetime) -> None:
     """Let a version wait for approval again, since it lost a signature. Raises Refused while another is under way."""
-    charter = _lock_charter(charter)
+    charter = CHARTER_WORKFLOW.lock(charter)
     require(policies.can_enact_charter(actor, charter))
     if other := Charter.objects.filter(body=charter.body_id, state__in=UNDER_WAY).first():
         said = _("These rules would wait for approval again, and only one version can: first settle “%(rules)s”.")
         raise Refused(None, said % {"rules": other})
     charter.state, charter.in_force_on = CharterState.PROPOSED, None
     charter.save()
-    record(events.CharterSuspended(**_cite_charter(charter)), actor=actor, at=at)
-
-
-def _lock_charter(charter: Charter) -> Charter:
-    """Lock the body, since one version is judged against the others, and read the version again."""
-    lock_row(Body.objects, charter.body_id)
-    return reload_row(queries.charters(), charter.pk)
-
-
-def _name_charter(charter: Charter) -> dict[str, Any]:
-    return {"tenant": charter.body.jurisdiction.urn, "subject": charter.urn}
-
-
-def _cite_charter(charter: Charter) -> dict[str, Any]:
-    text = encode_document(queries.charter_document(charter))[1]
-    return _name_charter(charter) | {"number": charter.number, "text": text}
+    record(CHARTER_WORKFLOW.build_event(events.CharterSuspended, charter), actor=actor, at=at)
 
 
 def _fill_charter(charter: Charter, values: Mapping[str, Any], actor: Actor, at: datetime) -> None:

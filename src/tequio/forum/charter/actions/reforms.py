@@ -2,14 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.forum.charter import events, policies
+from tequio.forum.charter import events
 from tequio.forum.charter.models import Reform, ReformTopic
 from tequio.forum.charter.queries.reforms import reform_document
 from tequio.forum.charter.vocab import LONGEST_TOPIC, MOST_TOPICS, ReformState, TopicState
@@ -18,9 +18,45 @@ from tequio.forum.policies import can_change_body
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import fold, split_points, tidy
+from tequio.people.actions import Workflow
 from tequio.record.actions import audit, record
+
+
+class ReformWorkflow(Workflow[Reform]):
+    """How a reform is published, or deleted before. It is not withdrawn: its state says that it was given up."""
+
+    model = Reform
+    drafted, deleted, published = events.ReformDrafted, events.ReformDeleted, events.ReformTold
+
+    def can_keep(self, actor: Actor, item: Reform) -> Decision:
+        return can_change_body(actor, item.body)
+
+    def lock(self, item: Reform) -> Reform:
+        return lock_row(Reform.objects.select_related("body__jurisdiction"), item.pk)
+
+    def hash_words(self, item: Reform) -> str:
+        return encode_document(reform_document(item))[1]
+
+    def describe_facts(self, item: Reform) -> dict[str, Any]:
+        return {"body": item.body.urn}
+
+    def check_ready(self, item: Reform, at: datetime) -> None:
+        if not item.body.is_public:
+            raise Refused(None, _("Publish the body first."))
+
+    def check_unused(self, item: Reform) -> None:
+        """Spare the query: rules cite only a public reform."""
+
+    def list_warnings(self, item: Reform, step: str) -> Iterable[Any]:
+        return item.topics.all() if step == "delete" else [_("From then on, every change that you save is public.")]
+
+    def prepare(self, item: Reform, step: str, actor: Actor, at: datetime) -> None:
+        item.is_public, item.revision, item.changed_on = True, item.revision + 1, item.jurisdiction.day_of(at)
+
+
+REFORM_WORKFLOW = ReformWorkflow()
 
 
 @transaction.atomic
@@ -39,7 +75,8 @@ def open_reform(*, body: Body, values: Mapping[str, Any], actor: Actor, at: date
 @transaction.atomic
 def change_reform(*, reform: Reform, values: Mapping[str, Any], actor: Actor, at: datetime) -> Reform:
     """Change a reform. `values` as in open_reform, with the revision that was read; its topics are added."""
-    reform = _lock_reform(reform, values["revision"])
+    reform = REFORM_WORKFLOW.lock(reform)
+    reform.check_revision(values["revision"])
     require(can_change_body(actor, reform.body))
     before = reform_document(reform)
     _fill_reform(reform, values)
@@ -52,7 +89,8 @@ def change_reform(*, reform: Reform, values: Mapping[str, Any], actor: Actor, at
 @transaction.atomic
 def change_topic(*, reform: Reform, number: int, values: Mapping[str, Any], actor: Actor, at: datetime) -> Reform:
     """Change the text, proposal or state of a topic. Without a text it leaves a reform that is not public yet."""
-    reform = _lock_reform(reform, values["revision"])
+    reform = REFORM_WORKFLOW.lock(reform)
+    reform.check_revision(values["revision"])
     require(can_change_body(actor, reform.body))
     before, topic = reform_document(reform), reform.topics.get(number=number)
     topic.text, topic.proposal, topic.state = tidy(values["text"]), tidy(values["proposal"]), values["state"]
@@ -70,37 +108,6 @@ def change_topic(*, reform: Reform, number: int, values: Mapping[str, Any], acto
         return reform
     _tell_reform(reform, actor, at)
     return reform
-
-
-@transaction.atomic
-def publish_reform(*, reform: Reform, actor: Actor, at: datetime) -> Reform:
-    """Let everybody read a reform."""
-    reform = _lock_reform(reform)
-    require(policies.can_edit_reform_draft(actor, reform))
-    if not reform.body.is_public:
-        raise Refused(None, _("Publish the body first."))
-    reform.is_public = True
-    _tell_reform(reform, actor, at)
-    return reform
-
-
-@transaction.atomic
-def delete_reform(*, reform: Reform, actor: Actor, at: datetime) -> None:
-    """Delete a reform that was never public, with its topics."""
-    reform = _lock_reform(reform)
-    require(policies.can_edit_reform_draft(actor, reform))
-    trace = events.ReformDeleted(
-        tenant=reform.body.jurisdiction.urn, subject=reform.urn, before={"title": reform.title}
-    )
-    reform.delete()
-    audit(trace, actor=actor, at=at)
-
-
-def _lock_reform(reform: Reform, revision: int | None = None) -> Reform:
-    held = lock_row(Reform.objects.select_related("body__jurisdiction"), reform.pk)
-    if revision not in (None, held.revision):
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    return held
 
 
 def _fill_reform(reform: Reform, values: Mapping[str, Any]) -> None:
@@ -130,13 +137,6 @@ def _tell_reform(reform: Reform, actor: Actor, at: datetime) -> None:
     reform.revision, reform.changed_on = reform.revision + 1, place.day_of(at)
     reform.save()
     if reform.is_public:
-        text = encode_document(reform_document(reform))[1]
-        record(
-            events.ReformTold(tenant=place.urn, subject=reform.urn, body=reform.body.urn, text=text), actor=actor, at=at
-        )
+        record(REFORM_WORKFLOW.build_event(events.ReformTold, reform), actor=actor, at=at)
     else:
-        audit(
-            events.ReformDrafted(tenant=place.urn, subject=reform.urn, after={"title": reform.title}),
-            actor=actor,
-            at=at,
-        )
+        audit(events.ReformDrafted(**reform.envelope, after={"title": reform.title}), actor=actor, at=at)

@@ -29,7 +29,8 @@ from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link, Way, links_of
 
 
@@ -51,6 +52,7 @@ def show_charter(request: Request, public_id: str) -> HttpResponse:
         differences=list(compare_clauses(earlier.clauses, charter.clauses)) if earlier else (),
         sheet=charter.sheet and read_sheet(charter.sheet, request.actor),
         steps=links_of(_list_steps(charter), request, charter) if is_keeper else (),
+        buttons=PAGES.offer(request, charter),
         mark=record.about(*subjects) if charter.is_public else None,
     )
 
@@ -84,30 +86,10 @@ def draft_charter(request: Request, public_id: str) -> HttpResponse:
 @login_required
 def change_charter(request: Request, public_id: str) -> HttpResponse:
     """Change a draft."""
-    charter, back = _open_charter(request, public_id, policies.can_edit_charter)
+    charter, back = _open_charter(request, public_id, actions.CHARTER_WORKFLOW.can_change)
     form = forms.CharterForm(posted(request), request.FILES or None, body=charter.body, charter=charter)
     save = partial(actions.change_charter, charter=charter)
     return answer_form(request, form, save, title=_("Change the draft"), back=back, done=_("The draft was saved."))
-
-
-@login_required
-def delete_charter(request: Request, public_id: str) -> HttpResponse:
-    """Delete a draft, after asking."""
-    charter, back = _open_charter(request, public_id, policies.can_edit_charter)
-    delete = partial(actions.delete_charter, charter=charter)
-    return ask_to_delete(request, delete, name=charter, back=back, then=charter.body.get_absolute_url())
-
-
-@login_required
-def propose_charter(request: Request, public_id: str) -> HttpResponse:
-    """Make a version public, after asking."""
-    charter, back = _open_charter(request, public_id, policies.can_edit_charter)
-    title = _("Propose this version")
-    lede = _("It becomes public and its text can no longer be changed. It waits for the body's next agenda.")
-    form, save = RefusableForm(posted(request)), partial(actions.propose_charter, charter=charter)
-    return answer_form(
-        request, form, save, title=title, lede=lede, button=title, back=back, done=_("It is public now.")
-    )
 
 
 @login_required
@@ -130,23 +112,10 @@ def enact_charter(request: Request, public_id: str) -> HttpResponse:
     return answer_form(request, form, save, title=title, lede=lede, back=back, done=_("It was saved."))
 
 
-@login_required
-def withdraw_charter(request: Request, public_id: str) -> HttpResponse:
-    """Take back a version that was proposed."""
-    charter, back = _open_charter(request, public_id, policies.can_withdraw_charter)
-    title, lede = _("Withdraw this version"), _("Its page stays, with the reason.")
-    form, save = forms.WithdrawalForm(posted(request)), partial(actions.withdraw_charter, charter=charter)
-    return answer_form(request, form, save, title=title, lede=lede, button=title, is_danger=True, back=back)
-
-
 def _list_steps(charter: Charter) -> tuple[Way, ...]:
     return (
-        Way(_("Propose this version"), "forum:propose_charter", policies.can_edit_charter),
-        Way(_("Change the draft"), "forum:change_charter", policies.can_edit_charter),
-        Way(_("Delete the draft"), "forum:delete_charter", policies.can_edit_charter),
         Way(_("Ask the parties to sign"), "forum:ask_signatures", policies.can_ask_signatures),
         Way(_name_enacting(charter), "forum:enact_charter", policies.can_enact_charter),
-        Way(_("Withdraw this version"), "forum:withdraw_charter", policies.can_withdraw_charter),
     )
 
 
@@ -165,3 +134,6 @@ def _open_charter(request: Request, public_id: str, may: Callable[[Actor, Charte
     charter = _find_charter(request, public_id)
     require(may(request.actor, charter))
     return charter, Link(charter, charter.get_absolute_url())
+
+
+PAGES = WorkflowPages(actions.CHARTER_WORKFLOW, _find_charter, "body")

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.forum import queries as bodies
-from tequio.forum.charter import actions, exports, forms, policies
+from tequio.forum.charter import actions, exports, forms
 from tequio.forum.charter.models import Charter, Reform
 from tequio.forum.charter.queries import reforms as queries
 from tequio.forum.policies import can_change_body
@@ -20,9 +20,10 @@ from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 
@@ -35,7 +36,8 @@ def show_reform(request: Request, public_id: str) -> HttpResponse:
         "forum/charter/reform.html",
         reform=reform,
         charters=Charter.objects.public().filter(reform=reform).select_related("body__jurisdiction"),
-        may_keep=can_change_body(request.actor, reform.body),
+        buttons=(buttons := PAGES.offer(request, reform)),
+        may_keep=buttons or can_change_body(request.actor, reform.body),
         mark=record.about(reform.urn) if reform.is_public else None,
     )
 
@@ -84,27 +86,6 @@ def change_topic(request: Request, public_id: str, number: str) -> HttpResponse:
     return answer_form(request, form, save, title=title, back=back, done=_("It was saved."))
 
 
-@login_required
-def publish_reform(request: Request, public_id: str) -> HttpResponse:
-    """Publish a reform, after asking."""
-    reform, back = _open_kept(request, public_id)
-    require(policies.can_edit_reform_draft(request.actor, reform))
-    title, lede = _("Publish the reform"), _("From then on, every change that you save is public.")
-    form, save = RefusableForm(posted(request)), partial(actions.publish_reform, reform=reform)
-    return answer_form(
-        request, form, save, title=title, lede=lede, button=title, back=back, done=_("It is public now.")
-    )
-
-
-@login_required
-def delete_reform(request: Request, public_id: str) -> HttpResponse:
-    """Delete a reform that was never public, after asking."""
-    reform, back = _open_kept(request, public_id)
-    require(policies.can_edit_reform_draft(request.actor, reform))
-    delete, then = partial(actions.delete_reform, reform=reform), reform.body.get_absolute_url()
-    return ask_to_delete(request, delete, name=reform, goes=reform.topics.all(), back=back, then=then)
-
-
 def _find_reform(request: Request, public_id: str) -> Reform:
     reform = get_object_or_404(queries.reforms(), body__jurisdiction=request.jurisdiction, public_id=public_id)
     if not (reform.is_public or bodies.keeps(request.actor, reform.body)):
@@ -116,3 +97,6 @@ def _open_kept(request: Request, public_id: str) -> tuple[Reform, Link]:
     reform = _find_reform(request, public_id)
     require(can_change_body(request.actor, reform.body))
     return reform, Link(reform, reform.get_absolute_url())
+
+
+PAGES = WorkflowPages(actions.REFORM_WORKFLOW, _find_reform, "body")
