@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from contextlib import suppress
 
 from tequio.diagnostics import actions
-from tequio.diagnostics.models import Area, Diagnosis, Recipient
+from tequio.diagnostics.models import Area, Diagnosis
 from tequio.diagnostics.vocab import DiagnosisState
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
@@ -24,9 +24,8 @@ def remind_institutions() -> None:
     Of one that was withdrawn while it asked, erase the addresses once nobody could answer it any more.
     """
     at = now()
-    for gone in Diagnosis.objects.filter(state=DiagnosisState.WITHDRAWN).select_related("jurisdiction"):
-        if gone.closes_on < gone.jurisdiction.day_of(at):
-            Recipient.objects.filter(area__diagnosis=gone).exclude(email="").update(email="")
+    for gone in Diagnosis.objects.filter(state=DiagnosisState.WITHDRAWN):
+        actions.forget_addresses(diagnosis=gone, actor=SYSTEM, at=at)
     areas = Area.objects.filter(diagnosis__state=DiagnosisState.ASKING, diagnosis__reminder_days__gt=0)
     for area in areas.exclude(activated_on=None).select_related("diagnosis__jurisdiction"):
         place = area.diagnosis.jurisdiction

@@ -43,7 +43,10 @@ class PublicationPlanWorkflow(Workflow[PublicationPlan]):
         return can_open_data(actor, item.answerer)
 
     def lock(self, item: PublicationPlan) -> PublicationPlan:
-        return lock_row(PublicationPlan.objects.select_related("jurisdiction", "institution"), item.pk)
+        found: PublicationPlan = lock_row(
+            PublicationPlan.objects.select_related("jurisdiction", "institution"), item.pk
+        )
+        return found
 
     def hash_words(self, item: PublicationPlan) -> str:
         return queries.write_plan_text(item)[1]
@@ -108,7 +111,7 @@ def draft_plan(
         raise Refused("year", _("Write a year from %(first)s to %(last)s.") % told)
     if PublicationPlan.objects.filter(institution=institution, year=year, withdrawal="").exists():
         raise Refused("year", _("This institution has a plan for that year already: open it from the list."))
-    plan = PublicationPlan.objects.create(jurisdiction=place, institution=institution, year=year)
+    plan: PublicationPlan = PublicationPlan.objects.create(jurisdiction=place, institution=institution, year=year)
     lines = (
         _carry_lines(plan, today) if start == Start.LAST else _list_datasets(plan) if start == Start.DATASETS else []
     )

@@ -75,7 +75,7 @@ class PublicationPlan(Publishable, Inheritable):
         return "publication-plan"
 
     @property
-    def state(self) -> str:  # type: ignore[override]
+    def state(self) -> str:
         """Where it stands. It changes with the day of its publication, or the reason of its withdrawal."""
         return State.WITHDRAWN if self.withdrawal else State.PUBLISHED if self.published_on else State.DRAFT
 
@@ -84,7 +84,7 @@ class PublicationPlan(Publishable, Inheritable):
         pass
 
     @property
-    def reason(self) -> str:  # type: ignore[override]
+    def reason(self) -> str:
         """Why it was last corrected. A reason that it is given is that of its withdrawal; none takes that back."""
         return str(self.corrections[-1]["reason"]) if self.corrections else ""
 

@@ -5,6 +5,7 @@ from tequio.diagnostics.actions.asking import (
     activate_area,
     add_recipients,
     change_recipient,
+    forget_addresses,
     remind_recipients,
     remove_recipient,
 )

@@ -10,13 +10,20 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics import events, policies, queries
-from tequio.diagnostics.actions._stating import _lock_area, _lock_recipient, _name_subject, _send_links, _take_words
+from tequio.diagnostics.actions._stating import (
+    _lock_area,
+    _lock_diagnosis,
+    _lock_recipient,
+    _name_subject,
+    _send_links,
+    _take_words,
+)
 from tequio.diagnostics.imports import read_list
-from tequio.diagnostics.models import Area, Recipient
+from tequio.diagnostics.models import Area, Diagnosis, Recipient
 from tequio.diagnostics.vocab import MOST_RECIPIENTS
 from tequio.kit import ids
 from tequio.kit.actor import Actor, System
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import YES, Refused, require
 from tequio.kit.text import fold, tidy
 from tequio.kit.words import split_words
 from tequio.people.models import Contact, Institution
@@ -149,6 +156,17 @@ def remind_recipients(*, area: Area, actor: Actor, at: datetime) -> int:
     _send_links(area, due, at, is_reminder=True)
     audit(events.RecipientsReminded(**_name_subject(diagnosis), recipients=len(due)), actor=actor, at=at)
     return len(due)
+
+
+@transaction.atomic
+def forget_addresses(*, diagnosis: Diagnosis, actor: Actor, at: datetime) -> None:
+    """Erase the mail addresses of a withdrawn diagnosis whose last day to answer has passed; else do nothing."""
+    diagnosis = _lock_diagnosis(diagnosis.pk)
+    require(YES if isinstance(actor, System) else policies.can_keep_diagnoses(actor, diagnosis.jurisdiction))
+    is_over = diagnosis.is_withdrawn and diagnosis.closes_on < diagnosis.jurisdiction.day_of(at)
+    if not (is_over and Recipient.objects.filter(area__diagnosis=diagnosis).exclude(email="").update(email="")):
+        return
+    audit(events.RecipientsChanged(**_name_subject(diagnosis)), actor=actor, at=at)
 
 
 def _invite_recipients(area: Area, recipients: list[Recipient], at: datetime) -> None:

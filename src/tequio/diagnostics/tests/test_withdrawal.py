@@ -53,6 +53,7 @@ def test_stops_asking_tells_who_was_asked_and_can_ask_again(
     link = reverse("diagnostics:answer_by_link", args=["nl", worlds.token_of(second)])
     assert sorted(send_mails()) == ADDRESSES
     assert queries.list_duties(world.liaison, at)
+    assert "ya no podrán hacerlo: 3." in read(reverse("diagnostics:publish", args=["nl", diagnosis.public_id]), browser)
     assert "2 instituciones" in read(diagnosis.get_step_url("withdraw"), browser)
 
     browser.post(diagnosis.get_step_url("withdraw"), {"reason": WHY})

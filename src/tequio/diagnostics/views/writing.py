@@ -114,7 +114,9 @@ def open_diagnosis(request: Request, public_id: str) -> HttpResponse:
 def publish_diagnosis(request: Request, public_id: str) -> HttpResponse:
     """Publish the whole, after saying what it still lacks."""
     diagnosis, title = _find_own(request, public_id), _("Publish the diagnosis")
+    silent = (progress := queries.count_progress(diagnosis)).asked - progress.answered
     lacks = (
+        (silent, _("Institutions that have not answered, and no longer can: %(n)s.") % {"n": silent}),
         (policies.takes_answers(diagnosis, now()), _("The time to answer is not over: publishing ends it.")),
         (not all(one.activated_on for one in diagnosis.areas.all()), _("A jurisdiction never activated the form.")),
         (not diagnosis.theory, _("It has no theoretical part yet.")),
