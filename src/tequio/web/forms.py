@@ -203,7 +203,7 @@ def question_long_period(
         return
     said = {"day": write_day(day), "n": f"{days:,}"}
     box = f"until_{day:%Y%m%d}"  # another day is asked about again
-    form.fields[box] = forms.BooleanField(label=_("Yes, %(n)s days: until %(day)s") % said, required=False)
+    form.fields[box] = forms.BooleanField(label=_("Yes, that is the last day"), required=False)
     if form[box].data:
         return
     asked = _(
