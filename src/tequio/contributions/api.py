@@ -12,7 +12,7 @@ from django.urls import reverse
 from ninja import Field, P, PathEx, Query, Router, Schema
 
 from tequio.contributions import queries
-from tequio.contributions.models import Answer, Contribution
+from tequio.contributions.models import Answer, Contribution, Point
 from tequio.contributions.vocab import Channel, Kind, Origin, Purpose, Reason, Ruling, State
 from tequio.kit import clock
 from tequio.people.models import Jurisdiction
@@ -268,20 +268,21 @@ def _contribution_fields(one: Contribution) -> dict[str, Any]:
         "answer_by": one.due_on,
         "answered_at": one.answered_at,
         "waited_days": round(waited, 1) if waited is not None else None,
-        "points": [
-            PointOut(
-                number=point.number,
-                text=point.text if is_shown else "",
-                ruling=point.ruling,
-                group=point.group.title if point.group else "",
-                assignee=point.assignee.urn if point.assignee else None,
-                due_on=point.due_on,
-                outcome=point.outcome or None,
-                answers=[_describe_answer(answer) for answer in point.answers.all()],
-            )
-            for point in one.points.all()
-        ],
+        "points": [_describe_point(point, is_shown) for point in one.points.all()],
     }
+
+
+def _describe_point(point: Point, is_shown: bool) -> PointOut:
+    return PointOut(
+        number=point.number,
+        text=point.text if is_shown else "",
+        ruling=point.ruling,
+        group=point.group.title if point.group else "",
+        assignee=point.assignee.urn if point.assignee else None,
+        due_on=point.due_on,
+        outcome=point.outcome or None,
+        answers=[_describe_answer(answer) for answer in point.answers.all()],
+    )
 
 
 def _origin_fields(one: Contribution) -> dict[str, Any]:

@@ -84,7 +84,7 @@ class RefusableForm(forms.Form):
         """Put a refusal where it belongs."""
         self.add_error(refusal.field if refusal.field in self.fields else None, refusal.reason)
 
-    def ask_first(self, question: str, answer: Any) -> None:
+    def ask_first(self, question: str, answer: Any, name: str = "") -> None:
         """From `clean`: keep the form until a box is ticked under what follows from it. Other words need a new tick."""
         name = f"sure_{hash_text(question)[:8]}"
         self.fields = {name: forms.BooleanField(label=answer, required=False), **self.fields}
@@ -201,16 +201,12 @@ def question_long_period(
     days = (day - since).days if day and since and day != form.initial.get(name) else 0
     if not (day and since) or days <= max(2 * usual, USUAL_DAYS) or days > (most or days):
         return
-    said = {"day": write_day(day), "n": f"{days:,}"}
-    box = f"until_{day:%Y%m%d}"  # another day is asked about again
-    form.fields[box] = forms.BooleanField(label=_("Yes, that is the last day"), required=False)
-    if form[box].data:
-        return
     asked = _(
         "That is %(n)s days, until %(day)s: much longer than usual. Correct the day or, if it is right, mark this."
     )
-    form.add_error(box, asked % said)
-    if day.day <= 12 and since <= (swapped := date(day.year, day.day, day.month)) < day:
+    box = f"until_{day:%Y%m%d}"  # another day is asked about again
+    form.ask_first(asked % {"day": write_day(day), "n": f"{days:,}"}, _("Yes, that is the last day"), box)
+    if box in form.errors and day.day <= 12 and since <= (swapped := date(day.year, day.day, day.month)) < day:
         form.add_error(name, _("Did you mean %(day)s?") % {"day": write_day(swapped)})
 
 

@@ -13,7 +13,6 @@ from tequio.contributions.tests import worlds
 from tequio.kit.policy import Denied
 from tequio.people import actions as people
 from tequio.record import queries as record
-from tequio.record.models import Withheld
 from tequio.record.vocab import Basis
 
 pytestmark = pytest.mark.postgres
@@ -105,7 +104,11 @@ def test_erasing_any_wording_erases_all(world, at, asked) -> None:
 
     one.refresh_from_db()
     assert (one.state, one.text) == ("withdrawn", "")
-    assert set(Withheld.objects.values_list("value", flat=True)) == {"", "Otra.", "Otra más."}
+    assert set(record.entries_of(world.lab.urn).values_list("withheld__value", flat=True)) - {None} == {
+        "",
+        "Otra.",
+        "Otra más.",
+    }
 
 
 @pytest.mark.parametrize("purpose", ["talk", "review"])

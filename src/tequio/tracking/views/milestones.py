@@ -16,7 +16,7 @@ from django.views.decorators.http import require_POST
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import offer_versions
 from tequio.contributions import queries as contributions
-from tequio.evidence.vocab import EvidenceKind, EvidenceState
+from tequio.evidence.vocab import EvidenceKind
 from tequio.files import actions as files
 from tequio.files import queries as stored
 from tequio.kit import clock
@@ -179,10 +179,7 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
         "mark": record.about(milestone.commitment.urn),
     }
     if may_report and isinstance(request.actor, Officer):
-        context |= _reporting_forms(milestone, row, request.actor)
-        gone = [one.evidence for one, *_more in context["pieces"] if one.evidence.state == EvidenceState.WITHDRAWN]
-        context["to_resubmit"] = [one for one in gone if policies.can_resubmit_evidence(request.actor, one)]
-        context["counted"] = list_counted(milestone.commitment) if milestone.target else []
+        context |= _reporting_forms(milestone, row, request.actor, [one[0].evidence for one in context["pieces"]])
     return page(request, "tracking/milestone.html", **(context | bound))
 
 
@@ -219,7 +216,9 @@ def _own_versions(actor: Actor) -> list[Version]:
     return offer_versions(actor.jurisdiction_id, actor.institution_id) if isinstance(actor, Officer) else []
 
 
-def _reporting_forms(milestone: Milestone, row: queries.LeafRow, actor: Officer) -> dict[str, Any]:
+def _reporting_forms(
+    milestone: Milestone, row: queries.LeafRow, actor: Officer, pieces: list[Evidence]
+) -> dict[str, Any]:
     """Return what whoever reports on a milestone may send: how it stands, and evidence."""
     piece = {"kind": next(iter(row.missing_kinds), ""), "credit": str(actor.office.institution)}
     return {
@@ -234,6 +233,8 @@ def _reporting_forms(milestone: Milestone, row: queries.LeafRow, actor: Officer)
             initial=piece,
         ),
         "to_confirm": _status_to_confirm(row),
+        "to_resubmit": [one for one in pieces if policies.can_resubmit_evidence(actor, one)],
+        "counted": list_counted(milestone.commitment) if milestone.target else [],
     }
 
 

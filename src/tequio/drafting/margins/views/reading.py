@@ -68,19 +68,26 @@ def _show_draft(reader: Reader, shown: Draft) -> HttpResponse:
         document=reader.document,
         draft=shown,
         is_newest=is_newest,
-        has_earlier=reader.find_before(shown) is not None,
-        may_withdraw=can_withdraw_draft(reader.request.actor, shown),
         may_comment=is_newest and reader.may_comment,
         margins=margins,
         blocks=blocks,
         contents=[spot for block in blocks if block.is_heading for spot in block.spots],
         exercises_url=reader.document.address("exercises") if has_exercises else "",
-        thread=thread_of(reader.document),
-        is_author=is_author(reader.request.actor, reader.document),
-        more_ways=[way for ways in queries.more_ways.ask(reader.document, reader.request.actor) for way in ways],
+        **_offer_ways(reader, shown),
         annex=queries.join_comments(margins, margins.notes[:MOST_IN_FINAL]) if shown.is_final else [],
         mark=record.about(reader.document.urn),
     )
+
+
+def _offer_ways(reader: Reader, shown: Draft) -> dict[str, Any]:
+    actor, document = reader.request.actor, reader.document
+    return {
+        "thread": thread_of(document),
+        "has_earlier": reader.find_before(shown) is not None,
+        "is_author": is_author(actor, document),
+        "may_withdraw": can_withdraw_draft(actor, shown),
+        "more_ways": [way for ways in queries.more_ways.ask(document, actor) for way in ways],
+    }
 
 
 @require_safe

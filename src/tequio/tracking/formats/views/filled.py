@@ -224,16 +224,16 @@ def _show_filled_format(
             (row, [(piece, reviews.get(piece.pk), screenings.get(piece.file_id or 0)) for piece in row.pieces])
             for row in rows
         ],
-        **_offer_ways_back(request, [piece for row in rows for piece in row.pieces]),
+        **_offer_ways(request, found, [piece for row in rows for piece in row.pieces]),
         form=form or _evidence_form(request, found),
-        judges=queries.reviewers_of_format(found, request.actor, clock.now()),
-        may_fill=policies.can_fill_format(request.actor, found),
         mark=record.about(found.commitment.urn),
     )
 
 
-def _offer_ways_back(request: Request, pieces: Sequence[FormatEvidence]) -> dict[str, Any]:
+def _offer_ways(request: Request, found: FilledFormat, pieces: Sequence[FormatEvidence]) -> dict[str, Any]:
     return {
+        "judges": queries.reviewers_of_format(found, request.actor, clock.now()),
+        "may_fill": policies.can_fill_format(request.actor, found),
         "to_withdraw": [one for one in pieces if policies.can_withdraw_proof(request.actor, one)],
         "to_resubmit": [one for one in pieces if policies.can_resubmit_proof(request.actor, one)],
     }
