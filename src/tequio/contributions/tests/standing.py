@@ -16,10 +16,10 @@ AFTER = ("plans", "tracking")
 def build(world: SimpleNamespace, at: datetime) -> None:
     """Add a question that was edited, one that was hidden, one about evidence, and the report of an error."""
     said = {"text": "¿Quién firma los convenios?", "email": "vecina@example.org"}
-    world.asked, world.asked_token = worlds.ask(world, world.milestone, at, **said)
+    world.asked, world.asked_token = worlds.ask(world, world.milestone, at, **said | {"text": "¿Quién frima?"})
     edited: dict[str, Any] = {
         "token": world.asked_token,
-        "text": "¿Quién firma esos convenios?",
+        "text": said["text"],
         "actor": worlds.STRANGER,
     }
     world.asked = actions.edit_contribution(contribution=world.asked, **edited, at=at)
