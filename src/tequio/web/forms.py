@@ -73,7 +73,7 @@ class RefusableForm(forms.Form):
     """A form that shows what an action refused, beside its field, or above them all if it has none here."""
 
     NEEDED: tuple[str, ...] = ()  # fields that are not required, but never say «(opcional)»: their help says when
-    error_title = ""  # instead of saying that nothing was saved, where part of it was
+    error_title: Any = ""  # instead of saying that nothing was saved, where part of it was
 
     @property
     def arguments(self) -> dict[str, Any]:
@@ -86,7 +86,7 @@ class RefusableForm(forms.Form):
 
     def ask_first(self, question: str, answer: Any, name: str = "") -> None:
         """From `clean`: keep the form until a box is ticked under what follows from it. Other words need a new tick."""
-        name = f"sure_{hash_text(question)[:8]}"
+        name = name or f"sure_{hash_text(question)[:8]}"
         self.fields = {name: forms.BooleanField(label=answer, required=False), **self.fields}
         if not self.data.get(name):
             self.error_title = self.error_title if self.errors else _("Nothing was saved yet: confirm this first.")
@@ -206,7 +206,7 @@ def question_long_period(
     )
     box = f"until_{day:%Y%m%d}"  # another day is asked about again
     form.ask_first(asked % {"day": write_day(day), "n": f"{days:,}"}, _("Yes, that is the last day"), box)
-    if box in form.errors and day.day <= 12 and since <= (swapped := date(day.year, day.day, day.month)) < day:
+    if not form[box].data and day.day <= 12 and since <= (swapped := date(day.year, day.day, day.month)) < day:
         form.add_error(name, _("Did you mean %(day)s?") % {"day": write_day(swapped)})
 
 
