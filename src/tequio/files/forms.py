@@ -14,6 +14,7 @@ from tequio.web.forms import RefusableForm
 class SharingForm(RefusableForm):
     """Who may read a file, and why."""
 
+    NEEDED = ("reason",)
     sharing = forms.ChoiceField(label=_("Who may read it"), choices=Sharing.choices, widget=forms.RadioSelect)
     reason = forms.CharField(
         label=_("Why"),

@@ -17,7 +17,7 @@ from tequio.people import queries
 from tequio.people.models import Institution, Invitation, Jurisdiction, Office, Organisation, Relay, Tenure, User
 from tequio.people.models.people import InstitutionQuerySet
 from tequio.people.queries import Ability, Officer
-from tequio.people.vocab import LEADER_READERS, Reach
+from tequio.people.vocab import COORDINATION, LEADER_READERS, Reach
 from tequio.record import queries as record
 
 # What answers while a coordination has no second factor.
@@ -157,6 +157,18 @@ def can_end_office(actor: Actor, tenure: Tenure) -> Decision:
     if queries.account_of(actor) == tenure.user:
         return YES
     return _allow_coordination(actor, tenure.office.institution.jurisdiction)
+
+
+def is_endable(tenure: Tenure, at: datetime) -> Decision:
+    """While it runs or is to come, unless its place would be left without a coordination."""
+    place = tenure.office.institution.jurisdiction
+    day = place.day_of(at)
+    if tenure.cut_on or (tenure.ends_on and tenure.ends_on < day):
+        return no(_("This role had already ended."))
+    is_needed = tenure.office.role_id == COORDINATION and tenure.is_in_force(on=day)
+    if is_needed and not queries.coordination_of(place, on=day).exclude(pk=tenure.pk).exists():
+        return no(_("This is the only coordination role left: invite somebody else first."))
+    return YES
 
 
 def can_choose_office(actor: Actor, tenure: Tenure, at: datetime) -> Decision:

@@ -17,7 +17,6 @@ from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.paper.photos import measure_picture
-from tequio.people.electoral.queries import periods_ahead
 from tequio.people.models import Jurisdiction, Tenure
 from tequio.people.policies import coordinates
 from tequio.portal import exports, policies, queries
@@ -58,8 +57,8 @@ def set_cover(*, place: Jurisdiction, subject: str, values: Mapping[str, Any], a
     require(policies.can_change_cover(actor, place))
     if not find_covered(place, subject):
         raise Refused(None, _("Only the page of a public event, consultation or call takes a picture."))
-    if any(one.covers(place.day_of(at)) for one in periods_ahead(place.public_id, place.day_of(at))):
-        raise Refused(None, _("During an electoral period no picture can be added."))
+    if not (may := policies.takes_pictures(place, at)):
+        raise Refused(None, may.reason)
     said = {"title": values["alt"], "credit": values["credit"], "licence": Licence.RESERVED, "dated_on": None}
     said |= {"consent": values["consent"], "is_scan": False, "tenant": place.urn, "actor": actor, "at": at}
     file = files.keep_file(upload=values["upload"], **said)

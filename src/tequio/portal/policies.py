@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import clock
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
+from tequio.people.electoral.queries import periods_ahead
 from tequio.people.models import Jurisdiction, Tenure
 from tequio.people.policies import coordinates
 from tequio.people.queries import account_of, tenures_at
@@ -25,6 +28,13 @@ def can_hand_over(actor: Actor, tenure: Tenure) -> Decision:
 def can_change_cover(actor: Actor, place: Jurisdiction) -> Decision:
     """Put or erase the picture of an event, a consultation or a call: the coordination of its place."""
     return YES if coordinates(actor, place) else no(_("Only the coordination changes the picture of this page."))
+
+
+def takes_pictures(place: Jurisdiction, at: datetime) -> Decision:
+    """Any day outside its electoral periods."""
+    day = place.day_of(at)
+    is_closed = any(one.covers(day) for one in periods_ahead(place.public_id, day))
+    return no(_("During an electoral period no picture can be added.")) if is_closed else YES
 
 
 def can_change_synonyms(actor: Actor, place: Jurisdiction) -> Decision:

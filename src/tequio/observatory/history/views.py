@@ -207,6 +207,7 @@ def delete_source(request: Request, public_id: str) -> HttpResponse:
         partial(actions.delete_source, source=source),
         title=_("Delete “%(name)s”?") % {"name": source},
         lede=_("Its commitments, their links and its column settings are also deleted, for good."),
+        obstacle=_("Withdraw the source before you delete it.") if source.is_public else "",
         button=_("Delete the source"),
         is_danger=True,
         back=_link_source(source),

@@ -19,7 +19,7 @@ from tequio.people import policies, queries
 from tequio.people.actions.institutions import _lock_institution, list_institution
 from tequio.people.events import InvitationMade, OfficeEnded, OfficeGranted
 from tequio.people.models import Institution, Invitation, Jurisdiction, Office, Role, Tenure, User
-from tequio.people.vocab import COORDINATION, INVITATION_DAYS
+from tequio.people.vocab import INVITATION_DAYS
 from tequio.record.actions import audit, record
 
 
@@ -97,10 +97,8 @@ def end_office(*, tenure: Tenure, reason: str, successor: str = "", actor: Actor
     require(policies.can_end_office(actor, tenure))
     jurisdiction = tenure.office.institution.jurisdiction
     day = jurisdiction.day_of(at)
-    if not _runs_from(tenure, day):
-        raise Refused(None, _("This role had already ended."))
-    if _is_last_coordination(tenure, day):
-        raise Refused(None, _("This is the only coordination role left: invite somebody else first."))
+    if not (may := policies.is_endable(tenure, at)):
+        raise Refused(None, may.reason)
     tenure.cut_on, tenure.cut_reason = day, tidy(reason)
     tenure.save()
     if successor:
@@ -125,17 +123,6 @@ def _invite_successor(tenure: Tenure, email: str, *, actor: Actor, at: datetime)
         )
     office = tenure.office
     invite(institution=office.institution, role=office.role_id, title=office.title, email=email, actor=actor, at=at)
-
-
-def _runs_from(tenure: Tenure, day: date) -> bool:
-    return tenure.cut_on is None and (tenure.ends_on is None or tenure.ends_on >= day)
-
-
-def _is_last_coordination(tenure: Tenure, day: date) -> bool:
-    if tenure.office.role_id != COORDINATION or not tenure.is_in_force(on=day):
-        return False
-    others = queries.coordination_of(tenure.office.institution.jurisdiction, on=day).exclude(pk=tenure.pk)
-    return not others.exists()
 
 
 def _get_or_add_office(*, institution: Institution, role: str, title: str) -> Office:

@@ -169,7 +169,7 @@ def withdraw_organisation(*, organisation: Organisation, actor: Actor, at: datet
 
 
 def _check_waits(organisation: Organisation) -> None:
-    if organisation.state != OrganisationState.PENDING and not organisation.proposed:
+    if not organisation.awaits_decision:
         raise Refused(None, _("There is nothing to decide about this organisation."))
 
 

@@ -123,7 +123,9 @@ def decide_held(request: Request, public_id: str, verb: str) -> HttpResponse:
     require(policies.can_decide_item(request.actor, held, now()))
     action, form, title = _DECISIONS[verb]
     save, back = partial(action, held=held), Link(held, held.get_absolute_url())
-    return answer_form(request, form(posted(request)), save, title=title, lede=held, button=title, back=back)
+    leaves = Link(_("Its emails that wait are sent at once. Withdrawing the sign-off does not bring them back."), "")
+    told = {"title": title, "lede": held, "button": title, "warnings": [leaves] if verb == "dar" else []}
+    return answer_form(request, form(posted(request)), save, back=back, **told)
 
 
 @require_safe

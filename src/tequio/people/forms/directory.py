@@ -239,13 +239,17 @@ class AnswerForm(RefusableForm):
 class DecideForm(RefusableForm):
     """What coordination decides of a registration."""
 
+    NEEDED = ("reason",)
     decision = forms.ChoiceField(
         label=_("Decision"),
         choices=[("publish", _("Publish it")), ("return", _("Return it with a reason"))],
         widget=forms.RadioSelect,
     )
     reason = forms.CharField(
-        label=_("Reason"), help_text=_("The organisation receives it by email."), widget=_LINES, required=False
+        label=_("Reason"),
+        help_text=_("Needed only to return it. The organisation receives it by email."),
+        widget=_LINES,
+        required=False,
     )
     seen = forms.CharField(required=False, widget=forms.HiddenInput)
 
@@ -316,6 +320,7 @@ class PurposeForm(RefusableForm):
 class ImageForm(RefusableForm):
     """What the pages of a place carry at their head."""
 
+    NEEDED = ("logo_alt",)
     motto = forms.CharField(label=_("Motto"), max_length=80, required=False)
     official_url = forms.URLField(label=_("Official site"), max_length=200, assume_scheme="https", required=False)
     upload = forms.FileField(
@@ -325,7 +330,10 @@ class ImageForm(RefusableForm):
         required=False,
     )
     logo_alt = forms.CharField(
-        label=_("What the logo shows"), help_text=_("For people who cannot see it."), max_length=120, required=False
+        label=_("What the logo shows"),
+        help_text=_("Needed if there is a logo, for people who cannot see it."),
+        max_length=120,
+        required=False,
     )
     forget_logo = forms.BooleanField(label=_("Remove the current logo"), required=False)
 

@@ -18,6 +18,7 @@ from tequio.web.forms import RefusableForm
 class LookForm(RefusableForm):
     """The colour of a place, and the picture and introduction of its front page."""
 
+    NEEDED = ("picture_alt",)
     accent = forms.CharField(
         label=_("Colour"),
         help_text=_("Its code, such as #0A6B5C. The site darkens or lightens it until it can be read."),
@@ -38,7 +39,10 @@ class LookForm(RefusableForm):
         required=False,
     )
     picture_alt = forms.CharField(
-        label=_("What the picture shows"), help_text=_("For people who cannot see it."), max_length=120, required=False
+        label=_("What the picture shows"),
+        help_text=_("Needed if there is a picture, for people who cannot see it."),
+        max_length=120,
+        required=False,
     )
     forget_picture = forms.BooleanField(label=_("Remove the current picture"), required=False)
 

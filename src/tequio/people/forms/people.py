@@ -276,8 +276,11 @@ class DeleteAccountForm(RefusableForm):
 class PostForm(RefusableForm):
     """A post of an institution."""
 
+    NEEDED = ("title",)
     unit = forms.CharField(label=pgettext_lazy("of an institution", "Unit"), max_length=200, required=False)
-    title = forms.CharField(label=_("Post"), max_length=200, required=False)
+    title = forms.CharField(
+        label=_("Post"), help_text=_("Write the post, its unit, or both."), max_length=200, required=False
+    )
 
 
 class ContactForm(RefusableForm):

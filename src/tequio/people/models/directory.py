@@ -101,6 +101,10 @@ class Organisation(models.Model):
         return record.urn("organisation", self.public_id)
 
     @property
+    def awaits_decision(self) -> bool:
+        return self.state == OrganisationState.PENDING or bool(self.proposed)
+
+    @property
     def is_published(self) -> bool:
         """Tell whether everybody sees it."""
         return self.state == OrganisationState.PUBLISHED

@@ -229,7 +229,8 @@ def _find_similar_pairs(rows: Iterable[tuple[T, list[str]]]) -> Iterator[tuple[T
 
 def merges_of(jurisdiction: Jurisdiction) -> QuerySet[Merge]:
     """Return the merges that may still be undone, the newest first."""
-    return Merge.objects.filter(jurisdiction=jurisdiction, undone_at=None).select_related(
+    ended = Q(kept_institution__ended_on__isnull=False, merged_institution__is_listed=True)
+    return Merge.objects.filter(~ended, jurisdiction=jurisdiction, undone_at=None).select_related(
         "kept_institution", "merged_institution", "kept_post__institution", "merged_post__institution"
     )
 

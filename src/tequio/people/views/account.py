@@ -20,7 +20,7 @@ from tequio.jobs.actions import queue_letter
 from tequio.jobs.queries import suspended_since
 from tequio.kit.clock import now
 from tequio.kit.part import leads_on
-from tequio.people import actions, queries
+from tequio.people import actions, policies, queries
 from tequio.people.forms import DeleteAccountForm
 from tequio.people.models import User
 from tequio.people.queries import Request
@@ -113,7 +113,9 @@ def delete_account(request: Request) -> HttpResponse:
                 request, _("Your account is deleted. What you did in your roles stays in the public record.")
             )
             return redirect(settings.LOGOUT_REDIRECT_URL)
-    return page(request, "people/account_delete.html", form=form, tenures=request.tenures)
+    asked = (policies.is_endable(one, now()) for one in request.tenures)
+    obstacle = next((one.reason for one in asked if not one), "")
+    return page(request, "people/account_delete.html", form=form, tenures=request.tenures, obstacle=obstacle)
 
 
 def _own_account(request: Request) -> User:

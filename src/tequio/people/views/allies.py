@@ -68,6 +68,7 @@ def remove_ally(request: Request, public_id: str) -> HttpResponse:
         partial(actions.remove_ally, ally=ally),
         title=_("Remove “%(ally)s”?") % {"ally": ally},
         lede=_("All that the coordination noted of it is erased."),
+        obstacle=_("Take it out of the public directory first.") if ally.is_public else "",
         button=_("Remove"),
         is_danger=True,
         back=ALLIES.link(request),

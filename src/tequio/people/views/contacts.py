@@ -83,6 +83,7 @@ def merge_posts(request: Request, public_id: str) -> HttpResponse:
         lede=_(
             "When a document writes one post in two ways, keep one. It gets the contacts of both: no address is lost."
         ),
+        links=[Link(_("Undo a merge"), reverse("people:suggestions", args=[request.jurisdiction.slug]))],
         button=_("Merge"),
         back=back,
         done=_("The two posts are one now, with the contacts of both."),

@@ -43,7 +43,14 @@ def leader(request: Request, public_id: str) -> HttpResponse:
         with form.showing_refusals():
             actions.read_leader(leader=found, **form.cleaned_data, actor=request.actor, at=now())
             is_open = True
-    return page(request, "people/leader.html", leader=found, form=form, is_open=is_open)
+    return page(
+        request,
+        "people/leader.html",
+        leader=found,
+        form=form,
+        is_open=is_open,
+        is_usable=found.is_usable(on=request.jurisdiction.day_of(now())),
+    )
 
 
 @require_POST

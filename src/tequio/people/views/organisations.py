@@ -11,7 +11,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 
 from tequio.kit.clock import now
-from tequio.people import actions, queries
+from tequio.people import actions, policies, queries
 from tequio.people.forms import LinkForm, MessageForm, RegisterForm
 from tequio.people.lists import ORGANISATIONS
 from tequio.people.models import Jurisdiction, Organisation
@@ -28,7 +28,11 @@ def organisation(request: Request, public_id: str, slug: str) -> HttpResponse:
     found = _find_organisation(request, public_id)
     if request.path != found.get_absolute_url():
         return redirect(found, permanent=True)
-    return page(request, "people/organisation.html", organisation=found, mark=record.about(request.jurisdiction.urn))
+    may_remove, mark = (
+        policies.can_moderate_organisations(request.actor, request.jurisdiction),
+        record.about(request.jurisdiction.urn),
+    )
+    return page(request, "people/organisation.html", organisation=found, may_remove=may_remove, mark=mark)
 
 
 def register_organisation(request: Request) -> HttpResponse:

@@ -87,6 +87,7 @@ def end_office(request: Request, public_id: str) -> HttpResponse:
         )
         % {"email": tenure.user.email},
         links=[Link(_("What this role hands over: what is open, what came back, whom to tell"), handover)],
+        obstacle=policies.is_endable(tenure, now()).reason,
         button=_("End the role"),
         is_danger=True,
         back=_offices_link(request),

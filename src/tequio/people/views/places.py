@@ -89,6 +89,12 @@ def add_jurisdiction(request: Request) -> HttpResponse:
             "It has its own plans, institutions, people and rules. "
             "You look after it until it has a coordination of its own."
         ),
+        warnings=[
+            Link(
+                _("It is public at once and cannot be removed. Its address and its order of government never change."),
+                "",
+            )
+        ],
         button=_("Add the state or municipality"),
         back=Link(_("Change the rules"), reverse("people:settings", args=[parent.slug])),
         done=_("Added. Now add the institution that coordinates it and invite somebody."),

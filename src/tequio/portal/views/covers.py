@@ -8,6 +8,7 @@ from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpResponse
 from django.utils.translation import gettext as _
 
+from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.portal import actions, policies
@@ -30,6 +31,7 @@ def set_cover(request: Request, kind: str, public_id: str) -> HttpResponse:
         partial(actions.set_cover, place=request.jurisdiction, subject=subject),
         title=_("The picture of its page"),
         back=back,
+        obstacle=policies.takes_pictures(request.jurisdiction, now()).reason,
         done=_("Its page shows the picture now."),
         links=[Link(_("Erase the present picture"), f"{request.path}quitar/")] if find_cover(subject) else [],
     )
@@ -44,7 +46,8 @@ def remove_cover(request: Request, kind: str, public_id: str) -> HttpResponse:
         _("Erase the present picture"),
     )
     form, done = RefusableForm(posted(request)), _("The picture was erased.")
-    return answer_form(request, form, erase, title=title, button=title, is_danger=True, back=back, done=done)
+    lede = _("Its file is erased. To show it again, you have to upload it again.")
+    return answer_form(request, form, erase, title=title, lede=lede, button=title, is_danger=True, back=back, done=done)
 
 
 def _find_subject(request: Request, kind: str, public_id: str) -> tuple[str, Link]:

@@ -129,6 +129,7 @@ def handover(request: Request, public_id: str) -> HttpResponse:
         found=found,
         groups=queries.group_lines(found.lines),
         is_private=is_private,
+        is_foreign=not isinstance(request.actor, Officer) or request.actor.office != tenure.office,
         may_end=is_private and tenure.is_in_force(on=found.on),
     )
 
