@@ -66,6 +66,7 @@ from tequio.practices.bank.events import CopyRemoved, SheetWithdrawn
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
 from tequio.reports.events import ReportWithdrawn
+from tequio.training.events import CycleWithdrawn
 from tequio.training.library.events import MaterialWithdrawn
 from tequio.web import keeper, large
 from tequio.web.page import demo_notice
@@ -74,7 +75,7 @@ from tequio.web.page import demo_notice
 # is TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
-    ContributionEdited, CopyRemoved, DraftWithdrawn, SheetWithdrawn, WorkWithdrawn,
+    ContributionEdited, CopyRemoved, DraftWithdrawn, SheetWithdrawn, WorkWithdrawn, CycleWithdrawn,
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,

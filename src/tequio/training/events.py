@@ -53,3 +53,14 @@ class CycleCorrected(Fact):
 
     text: str
     why: str
+
+
+class CycleWithdrawn(Fact):
+    """A cycle left its list, and its workshops name it no more; `why` is the SHA-256 of the reason."""
+
+    name = "training.cycle-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s withdrew a training cycle.")
+    shown = (Shown("cycles", is_listed=False),)
+
+    why: str

@@ -5,6 +5,7 @@ from __future__ import annotations
 from typing import Any
 
 from django import forms
+from django.db.models import Q
 from django.forms import BaseFormSet, formset_factory
 from django.utils.translation import gettext_lazy as _
 
@@ -14,7 +15,7 @@ from tequio.gatherings.vocab import FOR_SERVANTS, LONGEST_LINE, LONGEST_TITLE, P
 from tequio.kit.clock import now
 from tequio.kit.when import when
 from tequio.people.models import Institution, Jurisdiction
-from tequio.people.vocab import Sector
+from tequio.people.vocab import Publicity, Sector
 from tequio.plans.models import Commitment
 from tequio.training.models import Cycle, Stage, Workshop
 from tequio.training.queries import workshop_of
@@ -39,7 +40,7 @@ def ask_about_change(thing: Any) -> dict[str, forms.Field]:
     return seen | ({"reason": reason_field()} if thing.is_public else {})
 
 
-class PublishableForm(ValuesForm):
+class DraftForm(ValuesForm):
     """Something that is a draft until a box is ticked, and from then on is corrected with a reason."""
 
     def __init__(self, *args: Any, thing: Any = None, **kwargs: Any) -> None:
@@ -52,7 +53,7 @@ class PublishableForm(ValuesForm):
             self.fields["publish"] = forms.BooleanField(label=_("Publish on saving"), help_text=until, required=False)
 
 
-class CycleForm(PublishableForm):
+class CycleForm(DraftForm):
     """A cycle and its stages."""
 
     title = forms.CharField(label=_("Title"), max_length=LONGEST_TITLE)
@@ -105,7 +106,9 @@ class WorkshopForm(RefusableForm):
         self.gathering = gathering
         fields: Any = self.fields
         fields["venue"].is_needed = fields["url"].is_needed = True
-        stages = Stage.objects.filter(cycle__jurisdiction=place).select_related("cycle")
+        own = Q(pk__in=Workshop.objects.filter(gathering=gathering).values("stage"))
+        stages = Stage.objects.filter(own | ~Q(cycle__state=Publicity.WITHDRAWN), cycle__jurisdiction=place)
+        stages = stages.select_related("cycle")
         fields["stage"].queryset = stages.order_by("-cycle__year", "cycle_id", "order")
         fields["stage"].label_from_instance = lambda one: f"{one.cycle}: {one.order}. {one}"
         fields["convener"].queryset = Institution.objects.listed().filter(jurisdiction=place).order_by("name")

@@ -10,24 +10,21 @@ from django.urls import reverse
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import LONGEST_LINE, LONGEST_TITLE
 from tequio.kit import ids
-from tequio.people.models import Jurisdiction
+from tequio.people.models import Jurisdiction, Publishable
 from tequio.people.vocab import Sector
 from tequio.record import queries as record
 from tequio.training.vocab import Activity
 
 
-class Cycle(models.Model):
+class Cycle(Publishable):
     """Workshops that build on each other, in stages (R112)."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "training:{}_cycle"
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="cycles")
     title = models.CharField(max_length=LONGEST_TITLE)
     year = models.PositiveSmallIntegerField()
     purpose = models.TextField(blank=True)
-    is_public = models.BooleanField(default=False)
-    # Why it was last corrected: public.
-    reason = models.TextField(blank=True)
-    revision = models.PositiveIntegerField(default=0)
 
     class Meta:
         ordering = ["-year", "-pk"]
@@ -38,9 +35,8 @@ class Cycle(models.Model):
     def get_absolute_url(self) -> str:
         return reverse("training:cycle", args=[self.jurisdiction.slug, self.public_id])
 
-    @property
-    def urn(self) -> str:
-        return record.urn("cycle", self.public_id)
+    def get_step_url(self, step: str) -> str:
+        return super().get_step_url("edit" if step == "change" else step)
 
 
 class Stage(models.Model):
@@ -101,8 +97,8 @@ class Workshop(models.Model):
 
     @property
     def public_stage(self) -> Stage | None:
-        """Its stage, once the cycle is public."""
-        return self.stage if self.stage and self.stage.cycle.is_public else None
+        """Its stage, while the cycle is public."""
+        return self.stage if self.stage and self.stage.cycle.stands else None
 
 
 class Segment(models.Model):

@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.gatherings.policies import can_edit_gathering, can_manage_gatherings
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Decision, no
-from tequio.training.models import Cycle, Workshop
+from tequio.training.models import Workshop
 
 
 def can_manage_workshop(actor: Actor, workshop: Workshop) -> Decision:
@@ -20,13 +20,6 @@ def can_manage_workshop(actor: Actor, workshop: Workshop) -> Decision:
 def can_edit_workshop(actor: Actor, workshop: Workshop) -> Decision:
     """Change it, unless it was cancelled."""
     return can_edit_gathering(actor, workshop.gathering)
-
-
-def can_delete_cycle(actor: Actor, cycle: Cycle) -> Decision:
-    """Delete a cycle that was never public."""
-    if cycle.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_manage_gatherings(actor, cycle.jurisdiction_id)
 
 
 def can_follow_up_workshop(actor: Actor, workshop: Workshop, at: datetime) -> Decision:

@@ -20,12 +20,14 @@ from tequio.people.queries import Officer, Request
 from tequio.record import queries as record
 from tequio.training import actions, forms, policies, queries
 from tequio.training.lists import CYCLES, TO_WORKSHOPS
+from tequio.training.models import Cycle
 from tequio.training.queries.cycles import find_cycle, list_stages, write_cycle
 from tequio.training.vocab import MOST_SEGMENTS
 from tequio.web.downloads import answer_file
 from tequio.web.forms import add_blank_rows, posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 
@@ -98,7 +100,7 @@ def show_cycle(request: Request, public_id: str) -> HttpResponse:
         "training/cycle.html",
         cycle=found,
         stages=list_stages(found, request.actor),
-        may_edit=can_manage_gatherings(request.actor, request.jurisdiction),
+        buttons=CYCLE_PAGES.offer(request, found),
         mark=record.about(found.urn) if found.is_public else None,
     )
 
@@ -113,7 +115,7 @@ def download_cycle(request: Request, public_id: str) -> HttpResponse:
 def edit_cycle(request: Request, public_id: str = "") -> HttpResponse:
     """Write down a cycle, or change one."""
     found = find_cycle(request, public_id) if public_id else None
-    require(can_manage_gatherings(request.actor, request.jurisdiction))
+    require(actions.CYCLE_WORKFLOW.can_change(request.actor, found or Cycle(jurisdiction=request.jurisdiction)))
     return answer_form(
         request,
         forms.CycleForm(posted(request), cycle=found),
@@ -125,10 +127,4 @@ def edit_cycle(request: Request, public_id: str = "") -> HttpResponse:
     )
 
 
-@login_required
-def delete_cycle(request: Request, public_id: str) -> HttpResponse:
-    """Delete a cycle that was never public, after asking."""
-    found = find_cycle(request, public_id)
-    require(policies.can_delete_cycle(request.actor, found))
-    back, then = Link(found, found.get_absolute_url()), CYCLES.link(request).url
-    return ask_to_delete(request, partial(actions.delete_cycle, cycle=found), name=found, back=back, then=then)
+CYCLE_PAGES = WorkflowPages(actions.CYCLE_WORKFLOW, find_cycle, lambda request, **_keys: CYCLES.link(request).url)

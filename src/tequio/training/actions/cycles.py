@@ -2,72 +2,83 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import ngettext
 
 from tequio.gatherings.policies import can_manage_gatherings
 from tequio.gatherings.vocab import LONGEST_TITLE
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
-from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused
 from tequio.kit.text import fold, split_points, tidy
+from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
-from tequio.training import events, policies
-from tequio.training.models import Cycle, Stage
+from tequio.training import events
+from tequio.training.models import Cycle, Stage, Workshop
 from tequio.training.queries.cycles import write_cycle
 from tequio.training.vocab import MOST_STAGES
+
+
+class CycleWorkflow(Workflow[Cycle]):
+    """The life of a cycle."""
+
+    model = Cycle
+    drafted, deleted = events.CycleDrafted, events.CycleDeleted
+    published, corrected, withdrawn = events.CyclePublished, events.CycleCorrected, events.CycleWithdrawn
+
+    def can_keep(self, actor: Actor, item: Cycle) -> Decision:
+        return can_manage_gatherings(actor, item.jurisdiction_id)
+
+    def fill(self, item: Cycle, values: Mapping[str, Any], at: datetime) -> None:
+        """Take title, year, stages (one on each line) and purpose."""
+        item.title, item.year, item.purpose = tidy(values["title"]), values["year"], tidy(values.get("purpose", ""))
+        if not item.title:
+            raise Refused("title", _("Write a title."))
+        item.save()
+        _keep_stages(item, split_points(values["stages"]))
+
+    def hash_words(self, item: Cycle) -> str:
+        return write_cycle(item)[1]
+
+    def check_unused(self, item: Cycle) -> None:
+        _check_empty(item.stages.all())
+
+    def list_warnings(self, item: Cycle, step: str) -> Iterable[Any]:
+        if step == "withdraw" and (n := Workshop.objects.filter(stage__cycle=item).count()):
+            yield ngettext(
+                "%(n)s workshop stays, but no longer names this cycle.",
+                "%(n)s workshops stay, but no longer name this cycle.",
+                n,
+            ) % {"n": n}
+
+    def prepare(self, item: Cycle, step: str, actor: Actor, at: datetime) -> None:
+        if step == "delete":
+            self.check_unused(item)
+
+
+CYCLE_WORKFLOW = CycleWorkflow()
 
 
 @transaction.atomic
 def save_cycle(
     *, jurisdiction: Jurisdiction, cycle: Cycle | None = None, values: Mapping[str, Any], actor: Actor, at: datetime
 ) -> Cycle:
-    """Write down a cycle or change it; once it is public, with a reason.
+    """Write down a cycle or change it, and publish it at once if `values` has publish.
 
-    `values` has title, year and stages (one on each line), and may have purpose, publish, revision and reason.
+    Those of a change may also have its revision and, once it is public, its reason.
     """
-    require(can_manage_gatherings(actor, jurisdiction))
-    held = lock_row(jurisdiction.cycles, cycle.pk) if cycle else Cycle(jurisdiction=jurisdiction)
-    if values.get("revision", held.revision) != held.revision:
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    cited = write_cycle(held)[1] if held.is_public else ""
-    held.title, held.year, held.purpose = tidy(values["title"]), values["year"], tidy(values.get("purpose", ""))
-    if not held.title:
-        raise Refused("title", _("Write a title."))
-    held.save()
-    _keep_stages(held, split_points(values["stages"]))
-    if (text := write_cycle(held)[1]) == cited:
-        return held
-    held.reason = take_reason(values.get("reason", "")) if cited else ""
-    held.is_public |= bool(values.get("publish"))
-    held.revision += 1
-    held.save()
-    about: dict[str, Any] = {"tenant": jurisdiction.urn, "subject": held.urn}
-    if cited:
-        record(events.CycleCorrected(**about, text=text, why=hash_text(held.reason)), actor=actor, at=at)
-    elif held.is_public:
-        record(events.CyclePublished(**about, text=text), actor=actor, at=at)
+    by: dict[str, Any] = {"actor": actor, "at": at}
+    if cycle:
+        why = {name: values[name] for name in values.keys() & {"reason", "revision"}}
+        cycle = CYCLE_WORKFLOW.change(item=cycle, values=values, **why, **by)
     else:
-        audit(events.CycleDrafted(**about, after={"title": held.title}), actor=actor, at=at)
-    return held
-
-
-@transaction.atomic
-def delete_cycle(*, cycle: Cycle, actor: Actor, at: datetime) -> None:
-    """Delete a cycle that was never public. Raises Refused while it has workshops."""
-    cycle = lock_row(Cycle.objects, cycle.pk)
-    require(policies.can_delete_cycle(actor, cycle))
-    _remove_stages(list(cycle.stages.all()))
-    cycle.delete()
-    trace = events.CycleDeleted(tenant=cycle.jurisdiction.urn, subject=cycle.urn, before={"title": cycle.title})
-    audit(trace, actor=actor, at=at)
+        cycle = CYCLE_WORKFLOW.draft(jurisdiction=jurisdiction, values=values, **by)
+    return CYCLE_WORKFLOW.publish(item=cycle, **by) if values.get("publish") else cycle
 
 
 def _keep_stages(cycle: Cycle, titles: list[str]) -> None:
@@ -82,13 +93,11 @@ def _keep_stages(cycle: Cycle, titles: list[str]) -> None:
         stage = kept.get(fold(title)) or spare.pop(order, None) or Stage(cycle=cycle)
         stage.order, stage.title = order, title
         stage.save()
-    _remove_stages(list(spare.values()))
+    gone = cycle.stages.filter(pk__in=[one.pk for one in spare.values()])
+    _check_empty(gone)
+    gone.delete()
 
 
-def _remove_stages(stages: list[Stage]) -> None:
-    for stage in stages:
-        if stage.workshops.exists():
-            raise Refused(
-                "stages", _("“%(stage)s” has workshops: move them to another stage first.") % {"stage": stage}
-            )
-        stage.delete()
+def _check_empty(stages: QuerySet[Stage]) -> None:
+    if stage := stages.filter(workshops__isnull=False).first():
+        raise Refused("stages", _("“%(stage)s” has workshops: move them to another stage first.") % {"stage": stage})

@@ -99,7 +99,7 @@ def save_programme(
 
 def _fill_workshop(workshop: Workshop, place: Jurisdiction, values: Mapping[str, Any]) -> dict[str, Any]:
     """Give a workshop its words, and return those of its gathering."""
-    had_time = workshop.starts is not None
+    had_time, had_stage = workshop.starts is not None, workshop.stage_id
     for name in values.keys() & COLUMNS:
         setattr(workshop, name, tidy(values[name]) if isinstance(values[name], str) else values[name])
     if workshop.activity not in Activity.values:
@@ -110,7 +110,8 @@ def _fill_workshop(workshop: Workshop, place: Jurisdiction, values: Mapping[str,
         raise Refused(
             "duration", _("Say how long it lasts: more than 0 hours, %(most)s at most.") % {"most": MOST_HOURS}
         )
-    if workshop.stage and workshop.stage.cycle.jurisdiction_id != place.pk:
+    cycle = workshop.stage.cycle if workshop.stage and workshop.stage.pk != had_stage else None
+    if cycle and (cycle.jurisdiction_id != place.pk or cycle.is_withdrawn):
         raise Refused("stage", _("Choose one of this government's cycles."))
     hours = {"hours": _write_hours(workshop)} if had_time or workshop.starts else {}
     return {**values, **hours, "kind": Kind.WORKSHOP}

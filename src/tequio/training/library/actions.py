@@ -2,30 +2,64 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Mapping
+from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import ngettext
 
 from tequio.files import actions as files
 from tequio.files.models import File
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
+from tequio.gatherings.policies import can_manage_gatherings
 from tequio.kit.actor import SYSTEM, Actor
-from tequio.kit.canonical import hash_text
-from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
-from tequio.training.library import events, policies, queries
+from tequio.record.actions import audit
+from tequio.training.library import events, queries
 from tequio.training.library.models import Material
 from tequio.training.library.vocab import WORDS, MaterialKind
 from tequio.training.models import Workshop
 from tequio.training.policies import can_edit_workshop
+
+
+class MaterialWorkflow(Workflow[Material]):
+    """The life of a material. A file that is replaced, withdrawn or deleted is erased."""
+
+    model = Material
+    drafted, deleted = events.MaterialDrafted, events.MaterialDeleted
+    published, corrected, withdrawn = events.MaterialPublished, events.MaterialCorrected, events.MaterialWithdrawn
+    erases = True
+
+    def can_keep(self, actor: Actor, item: Material) -> Decision:
+        return can_manage_gatherings(actor, item.jurisdiction_id)
+
+    def fill(self, item: Material, values: Mapping[str, Any], at: datetime) -> None:
+        """Take `vocab.WORDS`, and the `file` that `save_material` kept, or None."""
+        _fill_material(item, values)
+        _replace_file(item, values["file"], at)
+
+    def hash_words(self, item: Material) -> str:
+        return queries.write_material(item)[1]
+
+    def list_warnings(self, item: Material, step: str) -> Iterable[Any]:
+        if step == "withdraw":
+            yield _("Its file is erased. Its page stays, with the title and the reason.")
+            if n := item.workshops.count():
+                yield ngettext("It leaves %(n)s workshop.", "It leaves %(n)s workshops.", n) % {"n": n}
+
+    def prepare(self, item: Material, step: str, actor: Actor, at: datetime) -> None:
+        if step != "publish":
+            item.link = ""
+            _replace_file(item, None, at)
+
+
+WORKFLOW = MaterialWorkflow()
 
 
 @examine_first
@@ -41,31 +75,21 @@ def save_material(
 ) -> Material:
     """Add a material to the library, and to a workshop, or change it; once it is public, with a reason.
 
-    `values` has `vocab.WORDS`, and may have upload, publish, revision and reason. A file that is replaced is erased.
+    `values` has `vocab.WORDS`, and may have upload, publish, revision and reason.
     """
-    held = _lock_material(material) if material else Material(jurisdiction=jurisdiction)
-    require(policies.can_edit_material(actor, held))
-    cited, old = queries.write_material(held)[1] if held.is_public else "", held.file
-    _fill_material(held, values)
-    held.file = _take_file(held, values.get("upload"), actor, at)
-    if (text := queries.write_material(held)[1]) == cited:
-        return held
-    held.reason = take_reason(values.get("reason", "")) if cited else ""
-    held.is_public |= bool(values.get("publish"))
-    held.revision += 1
-    held.save()
-    if old != held.file:
-        _erase_file(held, old, at)
-    if workshop:
-        choose_materials(workshop=workshop, materials=[*workshop.materials.all(), held], actor=actor, at=at)
-    about = _name_material(held)
-    if cited:
-        record(events.MaterialCorrected(**about, text=text, why=hash_text(held.reason)), actor=actor, at=at)
-    elif held.is_public:
-        record(events.MaterialPublished(**about, text=text), actor=actor, at=at)
+    by: dict[str, Any] = {"actor": actor, "at": at}
+    tried = WORKFLOW.lock(material) if material else Material(jurisdiction=jurisdiction)
+    require(WORKFLOW.can_change(actor, tried))
+    _fill_material(tried, values)
+    values = {**values, "file": _take_file(tried, values.get("upload"), actor, at)}
+    if material:
+        why = {name: values[name] for name in values.keys() & {"reason", "revision"}}
+        material = WORKFLOW.change(item=material, values=values, **why, **by)
     else:
-        audit(events.MaterialDrafted(**about, after={"title": held.title}), actor=actor, at=at)
-    return held
+        material = WORKFLOW.draft(jurisdiction=jurisdiction, values=values, **by)
+    if workshop:
+        choose_materials(workshop=workshop, materials=[*workshop.materials.all(), material], **by)
+    return WORKFLOW.publish(item=material, **by) if values.get("publish") else material
 
 
 @transaction.atomic
@@ -80,40 +104,7 @@ def choose_materials(*, workshop: Workshop, materials: Collection[Material], act
     audit(events.MaterialsChosen(tenant=place.urn, subject=workshop.urn, after=after), actor=actor, at=at)
 
 
-@transaction.atomic
-def delete_material(*, material: Material, actor: Actor, at: datetime) -> None:
-    """Delete a material that was never public, with its file."""
-    material = _lock_material(material)
-    require(policies.can_delete_material(actor, material))
-    material.delete()
-    _erase_file(material, material.file, at)
-    audit(events.MaterialDeleted(**_name_material(material), before={"title": material.title}), actor=actor, at=at)
-
-
-@transaction.atomic
-def withdraw_material(*, material: Material, reason: str, actor: Actor, at: datetime) -> Material:
-    """Take a material out of the library and erase its file; its page keeps the title and the reason."""
-    material = _lock_material(material)
-    require(policies.can_withdraw_material(actor, material))
-    file, material.file, material.link = material.file, None, ""
-    material.is_withdrawn, material.reason = True, take_reason(reason)
-    material.save()
-    _erase_file(material, file, at)
-    record(events.MaterialWithdrawn(**_name_material(material), why=hash_text(material.reason)), actor=actor, at=at)
-    return material
-
-
-def _lock_material(material: Material) -> Material:
-    return lock_row(Material.objects, material.pk)
-
-
-def _name_material(material: Material) -> dict[str, Any]:
-    return {"tenant": material.jurisdiction.urn, "subject": material.urn}
-
-
 def _fill_material(material: Material, values: Mapping[str, Any]) -> None:
-    if values.get("revision", material.revision) != material.revision:
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
     for name in values.keys() & WORDS:
         setattr(material, name, tidy(values[name]))
     if not material.title:
@@ -142,6 +133,12 @@ def _take_file(material: Material, upload: Any, actor: Actor, at: datetime) -> F
     return new
 
 
-def _erase_file(material: Material, file: File | None, at: datetime) -> None:
-    if file:
-        files.forget_file(file=file, tenant=material.jurisdiction.urn, actor=SYSTEM, at=at)
+def _replace_file(material: Material, file: File | None, at: datetime) -> None:
+    old, material.file = material.file, file
+    if old and old != file:
+        material.save()
+        _erase_file(material, old, at)
+
+
+def _erase_file(material: Material, file: File, at: datetime) -> None:
+    files.forget_file(file=file, tenant=material.jurisdiction.urn, actor=SYSTEM, at=at)

@@ -9,14 +9,14 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files.vocab import ACCEPT, CREDIT_LENGTH, Licence
 from tequio.gatherings.vocab import LONGEST_LINE, LONGEST_TITLE
-from tequio.training.forms import PublishableForm, ask_line
+from tequio.training.forms import DraftForm, ask_line
 from tequio.training.library import queries
 from tequio.training.library.vocab import MaterialKind
 from tequio.training.models import Workshop
-from tequio.web.forms import RefusableForm, reason_field
+from tequio.web.forms import RefusableForm
 
 
-class MaterialForm(PublishableForm):
+class MaterialForm(DraftForm):
     """A file or an address, whose it is, and its licence."""
 
     title = forms.CharField(label=_("Title"), max_length=LONGEST_TITLE)
@@ -40,9 +40,3 @@ class ChoiceForm(RefusableForm):
             widget=forms.CheckboxSelectMultiple,
             required=False,
         )
-
-
-class WithdrawalForm(RefusableForm):
-    """Why a material leaves the library."""
-
-    reason = reason_field()

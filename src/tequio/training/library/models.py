@@ -8,17 +8,16 @@ from django.urls import reverse
 from tequio.files.models import File
 from tequio.files.vocab import CREDIT_LENGTH, LICENCE_URL, OPEN_LICENCES, Licence
 from tequio.gatherings.vocab import LONGEST_LINE, LONGEST_TITLE
-from tequio.kit import ids
-from tequio.people.models import Jurisdiction
-from tequio.record import queries as record
+from tequio.people.models import Jurisdiction, Publishable
 from tequio.training.library.vocab import MaterialKind
 from tequio.training.models import Workshop
 
 
-class Material(models.Model):
+class Material(Publishable):
     """A file or an address, with whose work it is and what others may do with it (R109)."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "training:{}_material"
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="materials")
     title = models.CharField(max_length=LONGEST_TITLE)
     kind = models.CharField(max_length=12, choices=MaterialKind.choices)
@@ -28,11 +27,6 @@ class Material(models.Model):
     file = models.ForeignKey(File, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     link = models.URLField(max_length=LONGEST_LINE, blank=True)
     workshops = models.ManyToManyField(Workshop, related_name="materials")
-    is_public = models.BooleanField(default=False)
-    is_withdrawn = models.BooleanField(default=False)
-    # Why it was withdrawn or last corrected: public.
-    reason = models.TextField(blank=True)
-    revision = models.PositiveIntegerField(default=0)
 
     class Meta:
         ordering = ["pk"]
@@ -43,9 +37,8 @@ class Material(models.Model):
     def get_absolute_url(self) -> str:
         return reverse("training:material", args=[self.jurisdiction.slug, self.public_id])
 
-    @property
-    def urn(self) -> str:
-        return record.urn("material", self.public_id)
+    def get_step_url(self, step: str) -> str:
+        return super().get_step_url("edit" if step == "change" else step)
 
     @property
     def address(self) -> str:

@@ -18,8 +18,9 @@ urlpatterns = [
     re_path(rf"{_ONE}/$", views.show_material, name="material"),
     re_path(rf"{_ONE}\.json$", views.download_material, name="text_of_material"),
     re_path(rf"{_ONE}/editar/$", views.edit_material, name="edit_material"),
-    re_path(rf"{_ONE}/eliminar/$", views.delete_material, name="delete_material"),
-    re_path(rf"{_ONE}/retirar/$", views.withdraw_material, name="withdraw_material"),
+    re_path(rf"{_ONE}/eliminar/$", views.PAGES.delete, name="delete_material"),
+    re_path(rf"{_ONE}/publicar/$", views.PAGES.publish, name="publish_material"),
+    re_path(rf"{_ONE}/retirar/$", views.PAGES.withdraw, name="withdraw_material"),
     re_path(rf"{WORKSHOP_ROUTE}/materiales/$", views.choose_materials, name="choose_materials"),
     re_path(rf"{WORKSHOP_ROUTE}/materiales/nuevo/$", views.create_material, name="add_material"),
 ]

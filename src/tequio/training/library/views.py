@@ -15,29 +15,32 @@ from tequio.gatherings.policies import can_manage_gatherings
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
-from tequio.training.library import actions, forms, policies, queries
+from tequio.training.library import actions, forms, queries
 from tequio.training.library.lists import MATERIALS
 from tequio.training.policies import can_edit_workshop
 from tequio.training.queries import find_workshop, workshops_of
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
+
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_material, lambda request, **_keys: MATERIALS.link(request).url)
 
 
 @require_safe
 def show_material(request: Request, public_id: str) -> HttpResponse:
     """Show a material: whose it is, what may be done with it, and where it was used."""
     found = queries.find_material(request, public_id)
-    may_edit, file = policies.can_edit_material(request.actor, found), found.file_id
+    buttons, file = PAGES.offer(request, found), found.file_id
     return page(
         request,
         "training/library/material.html",
         material=found,
         workshops=workshops_of(request.jurisdiction, request.actor).filter(materials=found).order_by("-gathering__on"),
-        screening=files.screenings_for(request.actor, [file]).get(file) if file and may_edit else None,
-        may_edit=may_edit,
+        screening=files.screenings_for(request.actor, [file]).get(file) if file and buttons else None,
+        buttons=buttons,
         mark=record.about(found.urn) if found.is_public else None,
     )
 
@@ -71,7 +74,7 @@ def create_material(request: Request, public_id: str = "") -> HttpResponse:
 def edit_material(request: Request, public_id: str) -> HttpResponse:
     """Change a material, or publish it."""
     found = queries.find_material(request, public_id)
-    require(policies.can_edit_material(request.actor, found))
+    require(actions.WORKFLOW.can_change(request.actor, found))
     return answer_form(
         request,
         forms.MaterialForm(posted(request), request.FILES or None, thing=found),
@@ -80,32 +83,6 @@ def edit_material(request: Request, public_id: str) -> HttpResponse:
         lede=_("Its file stays, unless you choose another or give a link.") if found.file else "",
         back=Link(found, found.get_absolute_url()),
         done=_("It was saved."),
-    )
-
-
-@login_required
-def delete_material(request: Request, public_id: str) -> HttpResponse:
-    """Delete a material that was never public, after asking."""
-    found = queries.find_material(request, public_id)
-    require(policies.can_delete_material(request.actor, found))
-    back, then = Link(found, found.get_absolute_url()), MATERIALS.link(request).url
-    return ask_to_delete(request, partial(actions.delete_material, material=found), name=found, back=back, then=then)
-
-
-@login_required
-def withdraw_material(request: Request, public_id: str) -> HttpResponse:
-    """Take a material out of the library."""
-    found = queries.find_material(request, public_id)
-    require(policies.can_withdraw_material(request.actor, found))
-    return answer_form(
-        request,
-        forms.WithdrawalForm(posted(request)),
-        partial(actions.withdraw_material, material=found),
-        title=_("Withdraw “%(title)s”") % {"title": found.title},
-        lede=_("Its file is erased. Its page stays, with the title and the reason."),
-        button=_("Withdraw"),
-        is_danger=True,
-        back=Link(found, found.get_absolute_url()),
     )
 
 

@@ -10,25 +10,27 @@ from tequio.gatherings.queries import manages
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.people.queries import Request
+from tequio.people.vocab import Publicity
 from tequio.training.models import Cycle, Stage, Workshop
 from tequio.training.queries import workshops_of
 from tequio.training.queries.findable import Findable
 
 
 def all_cycles() -> QuerySet[Cycle]:
-    """Return every cycle, drafts too."""
-    return Cycle.objects.select_related("jurisdiction")
+    """Return the cycles that were not withdrawn, drafts too."""
+    return Cycle.objects.exclude(state=Publicity.WITHDRAWN).select_related("jurisdiction")
 
 
 def public_cycles() -> QuerySet[Cycle]:
     """Return the cycles that everybody reads."""
-    return all_cycles().filter(is_public=True)
+    return all_cycles().filter(state=Publicity.PUBLISHED)
 
 
 def find_cycle(request: Request, public_id: str) -> Cycle:
     """Return the cycle of an address, if its reader may see it; else raise Http404."""
-    found = all_cycles() if manages(request.actor, request.jurisdiction.pk) else public_cycles()
-    return get_object_or_404(found, jurisdiction=request.jurisdiction, public_id=public_id)
+    found = request.jurisdiction.cycles.all()
+    seen = found if manages(request.actor, request.jurisdiction.pk) else found.exclude(state=Publicity.DRAFT)
+    return get_object_or_404(seen, public_id=public_id)
 
 
 def list_stages(cycle: Cycle, actor: Actor) -> list[tuple[Stage, list[Workshop]]]:

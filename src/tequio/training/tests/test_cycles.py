@@ -45,15 +45,15 @@ def test_a_cycle_is_drafted_published_and_corrected_with_a_reason(world, at):
     assert json.loads(text).items() >= (said | {"stages": ["Uno", "Dos"], "id": cycle.urn}).items()
     with pytest.raises(Refused):
         save(cycle=cycle, values=said | {"year": 2026})
-    cycle = save(cycle=cycle, values=said | {"year": 2026, "reason": "Errata", "revision": 2})
-    assert read_columns(cycle, "year is_public reason revision") == (2026, True, "Errata", 3)
+    cycle = save(cycle=cycle, values=said | {"year": 2026, "reason": "Errata", "revision": 0})
+    assert read_columns(cycle, "year state reason revision") == (2026, "published", "Errata", 1)
     assert facts("training.cycle-corrected") == [{"text": cycles.write_cycle(cycle)[1], "why": hash_text("Errata")}]
     assert list(cycles.FINDABLE.resolve_urns([cycle.urn, world.later.urn])) == [cycle.urn]
     source = cycles.FINDABLE.describe_source()
     assert [(one.title, one.text) for one in source.read([cycle.urn])] == [("Ciclo", "Aprender")]
     assert [*source.under(cycle.urn), *source.under(world.later.urn)] == [cycle.urn]
     with denied("It cannot be deleted: it has been public"):
-        actions.delete_cycle(cycle=cycle, **world.by)
+        actions.CYCLE_WORKFLOW.delete(item=cycle, **world.by)
 
 
 def test_a_stage_keeps_its_workshops_when_it_is_moved_or_renamed(world, at):
@@ -77,11 +77,30 @@ def test_a_stage_keeps_its_workshops_when_it_is_moved_or_renamed(world, at):
     with refused("has workshops", "stages"):
         restage("Uno")
     with refused("has workshops", "stages"):
-        actions.delete_cycle(cycle=cycle, **world.by)
+        actions.CYCLE_WORKFLOW.delete(item=cycle, **world.by)
     assert len(restage("\n".join(["a" * 250, *(f"Etapa {n}" for n in range(19))]))) == 20
     Workshop.objects.update(stage=None)
-    manage(world, actions.delete_cycle, cycle=cycle)
+    manage(world, actions.CYCLE_WORKFLOW.delete, item=cycle)
     assert (Cycle.objects.count(), traces(cycle, "training.cycle-deleted")) == (0, [{"title": "Ciclo"}])
+
+
+def test_a_withdrawn_cycle_is_named_nowhere_but_keeps_its_workshops_for_its_return(world, at):
+    cycle, flow = worlds.cycle(world, at), actions.CYCLE_WORKFLOW
+    stage = cycle.stages.first()
+    met = worlds.draft(world, at, stage=stage).gathering
+    assert list(flow.list_warnings(cycle, "withdraw")) == ["1 taller se queda, pero ya no menciona este ciclo."]
+
+    flow.withdraw(item=cycle, reason="Sobra.", **world.by)
+
+    assert (list(cycles.all_cycles()), Workshop.objects.get(gathering=met).public_stage) == ([], None)
+    offered = [forms.WorkshopForm(None, place=world.jurisdiction, gathering=one).fields["stage"] for one in (None, met)]
+    assert [list(one.queryset) for one in offered] == [[], [stage]]
+    (stage,) = offered[1].queryset
+    with refused("this government's cycles", "stage"):
+        worlds.draft(world, at, stage=stage)
+    actions.change_workshop(gathering=met, values={"stage": stage, "minutes": 60}, revision=met.revision, **world.by)
+    flow.restore(item=cycle, reason="No sobraba.", **world.by)
+    assert (list(cycles.public_cycles()), Workshop.objects.get(gathering=met).public_stage) == ([cycle], stage)
 
 
 def test_a_change_keeps_the_hours_and_replaces_the_commitment(world, at):

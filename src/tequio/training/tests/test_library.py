@@ -48,15 +48,20 @@ def test_each_change_of_a_public_material_is_recorded_and_erases_the_file_before
     with pytest.raises(Refused):
         save(values={"title": "Sin motivo"})
     made = save(values=upload(b"Segunda") | {"reason": "Errata"})
-    assert read_columns(made, "revision is_public reason file__original") == (2, True, "Errata", hash_text("Segunda"))
+    assert read_columns(made, "revision state reason file__original") == (
+        1,
+        "published",
+        "Errata",
+        hash_text("Segunda"),
+    )
     assert made.address == File.objects.get().get_absolute_url()
     assert facts("training.material-corrected") == [
         {"text": queries.write_material(made)[1], "why": hash_text("Errata")}
     ]
     with denied("It cannot be deleted: it has been public"):
-        actions.delete_material(material=made, **world.by)
-    manage(world, actions.withdraw_material, material=made, reason="Ajeno")
-    assert (read_columns(made, "is_withdrawn reason"), File.objects.count()) == ((True, "Ajeno"), 0)
+        actions.WORKFLOW.delete(item=made, **world.by)
+    manage(world, actions.WORKFLOW.withdraw, item=made, reason="Ajeno")
+    assert (read_columns(made, "state reason"), File.objects.count()) == (("withdrawn", "Ajeno"), 0)
     assert facts("training.material-withdrawn") == [{"why": hash_text("Ajeno")}]
     with denied("was withdrawn"):
         save(values={})
@@ -65,7 +70,7 @@ def test_each_change_of_a_public_material_is_recorded_and_erases_the_file_before
 def test_a_draft_and_its_file_are_for_the_organisers_alone(world, at):
     draft = worlds.material(world, at, world.later, publish=False, title="Borrador", **upload(b"Uno"))
     shown = worlds.material(world, at, world.later, **upload(b"Dos"))
-    gone = actions.withdraw_material(material=worlds.material(world, at, world.later), reason="Ajeno", **world.by)
+    gone = actions.WORKFLOW.withdraw(item=worlds.material(world, at, world.later), reason="Ajeno", **world.by)
     foreign, keys = worlds.material(world.elsewhere, at), {draft.file_id, shown.file_id}
     assert read_columns(gone, "link") == ""
     for actor, seen, judged in ((world.liaison, [shown], set()), (world.coordination, [draft, shown], keys)):
@@ -81,10 +86,10 @@ def test_a_draft_and_its_file_are_for_the_organisers_alone(world, at):
         world.later
     ]
     with denied("It is a draft"):
-        actions.withdraw_material(material=draft, reason="Ajeno", **world.by)
+        actions.WORKFLOW.withdraw(item=draft, reason="Ajeno", **world.by)
     manage(world, actions.choose_materials, workshop=world.classroom, materials=[shown])
     assert traces(world.classroom, "training.materials-chosen") == [{"materials": [shown.public_id]}]
-    manage(world, actions.delete_material, material=draft)
+    manage(world, actions.WORKFLOW.delete, item=draft)
     assert (
         traces(draft, "training.material-drafted")
         == traces(draft, "training.material-deleted")

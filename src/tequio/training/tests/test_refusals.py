@@ -54,7 +54,12 @@ def test_a_cycle_has_a_title_and_different_stages_and_overwrites_nobody(world: A
             worlds.cycle(world, at, stages=stages)
     made = worlds.cycle(world, at)
     with refused("Somebody else saved"):
-        actions.save_cycle(jurisdiction=world.jurisdiction, cycle=made, values={"revision": 0}, **world.by)
+        actions.save_cycle(
+            jurisdiction=world.jurisdiction,
+            cycle=made,
+            values={"title": "Otro", "year": 2025, "stages": "Una", "revision": 7},
+            **world.by,
+        )
 
 
 def test_a_workshop_says_what_it_is_for_whom_and_in_which_parts(world: Any, elsewhere: Any, at: datetime) -> None:
@@ -78,7 +83,9 @@ def test_a_material_is_described_is_of_this_place_and_overwrites_nobody(
             worlds.material(world, at, None, **{field: " "})
     ours, theirs = worlds.material(world, at), worlds.material(elsewhere, at)
     with refused("Somebody else saved"):
-        library.save_material(jurisdiction=world.jurisdiction, material=ours, values={"revision": 0}, **world.by)
+        library.save_material(
+            jurisdiction=world.jurisdiction, material=ours, values={"title": "Otro", "revision": 7}, **world.by
+        )
     with refused("of this government", "materials"):
         library.choose_materials(workshop=worlds.draft(world, at), materials=[ours, theirs], **world.by)
 
@@ -87,7 +94,7 @@ def test_the_text_of_a_withdrawn_material_is_gone(world: Any, at: datetime, clie
     made = worlds.material(world, at)
     address = reverse("training:text_of_material", args=["nl", made.public_id])
     assert client.get(address).status_code == 200
-    library.withdraw_material(material=made, reason="No era nuestro.", **world.by)
+    library.WORKFLOW.withdraw(item=made, reason="No era nuestro.", **world.by)
     assert client.get(address).status_code == 404
 
 
