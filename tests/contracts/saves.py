@@ -305,8 +305,8 @@ SAVES: dict[tuple[str, str], Save] = {
     ("outreach.item-corrected", "change_item"): lambda world, by: WORKFLOW.change(
         item=world.outing, values={"area": " MINA "}, reason=f"Otra razón: {by['at']}", **by
     ),
-    ("practices.sheet-corrected", "change_sheet"): lambda world, by: bank.change_sheet(
-        sheet=world.banked, values={"cost": " Mil pesos. "}, reason=f"Otra razón: {by['at']}", **by
+    ("practices.sheet-corrected", "change_sheet"): lambda world, by: bank.WORKFLOW.change(
+        item=world.banked, values={"cost": " Mil pesos. "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("succession.citation-corrected", "correct_citation"): lambda world, by: correct_citation(
         succession=world.succession, decree={"gazette": " Otra  gaceta"}, reason=f"Otra razón: {by['at']}", **by

@@ -18,13 +18,13 @@ def tell_sheet(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]
         values["commitment"] = queries.national_commitments().earliest("pk")
     if "application" in told:
         sheet = place.practice_sheets.get(application__number=told["application"])
-        actions.change_sheet(sheet=sheet, values=values, reason="Se añadieron su alcance y sus etiquetas.", **who)
+        actions.WORKFLOW.change(item=sheet, values=values, reason="Se añadieron su alcance y sus etiquetas.", **who)
     else:
         values["institution"] = Institution.objects.listed().get(jurisdiction=place, name=told["institution"])
         values["pledged"] = queries.find_pledged().get(title=told["pledged"]).key
         values["exercises"] = [one.urn for one in queries.list_exercises(place)[:1]]
         sheet = actions.draft_sheet(jurisdiction=place, kind=told["kind"], values=values, **who)
-        actions.publish_sheet(sheet=sheet, **who)
+        actions.WORKFLOW.publish(item=sheet, **who)
     actions.translate_sheet(sheet=sheet, values=told.get("english", {}), **who)
     for copy in told.get("copies", ()):
         actions.accept_copy(copy=actions.tell_copy(sheet=sheet, **copy, actor=Visitor(), at=who["at"]), **who)

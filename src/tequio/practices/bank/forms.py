@@ -148,12 +148,6 @@ class EnglishForm(RevisedForm):
                 )
 
 
-class LeavingForm(RefusableForm):
-    """Why a practice leaves the bank."""
-
-    reason = reason_field()
-
-
 class AskingForm(TrappedForm):
     """A message to whoever carried out a practice."""
 

@@ -2,8 +2,6 @@
 
 from __future__ import annotations
 
-from typing import Any
-
 from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -11,14 +9,13 @@ from django.utils.translation import gettext as _
 from tequio.kit import ids
 from tequio.kit.proactive import Progress
 from tequio.kit.route import make_slug
-from tequio.people.models import Inheritable, Institution, Jurisdiction, User
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable, User
 from tequio.people.vocab import Level, Sector
 from tequio.plans.models import Commitment
 from tequio.practices.applications.models import Application
 from tequio.practices.bank.events import SheetPassedOn
 from tequio.practices.bank.vocab import LONGEST_ADDRESS, Award, NationalRelation, PracticeKind, SheetState
 from tequio.practices.vocab import LONGEST_LINE
-from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
@@ -30,13 +27,13 @@ def name_award(award: str, prize: int | None) -> str:
     return str(Award(award).label) if award else ""
 
 
-class PracticeSheet(Inheritable):
+class PracticeSheet(Publishable, Inheritable):
     """A practice in the bank (R153: ficha). Its texts are in Spanish; `vocab.TEXTS` says which each kind has."""
 
+    ROUTE = "practices:bank_{}"
     PASSED = SheetPassedOn
     IS_SIGNED = True
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="practice_sheets")
     kind = models.CharField(max_length=16, choices=PracticeKind.choices)
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
@@ -90,9 +87,6 @@ class PracticeSheet(Inheritable):
     contact = models.ForeignKey(User, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
 
     state = models.CharField(max_length=10, choices=SheetState.choices, default=SheetState.DRAFT)
-    # Why it was withdrawn or last corrected: public.
-    reason = models.TextField(blank=True)
-    revision = models.PositiveIntegerField(default=0)
     changed_on = models.DateField()
 
     # Set by `queries.sheets`: its own, or those of its pledge.
@@ -119,17 +113,13 @@ class PracticeSheet(Inheritable):
         return make_slug(self.title) or "practica"
 
     @property
-    def urn(self) -> str:
-        return record.urn("practice", self.public_id)
+    def urn_kind(self) -> str:
+        return "practice"
 
     @property
-    def chain(self) -> dict[str, Any]:
-        """Where its events belong."""
-        return {"tenant": self.jurisdiction.urn, "subject": self.urn}
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != SheetState.DRAFT
+    def is_erased(self) -> bool:
+        """Whether its words went with those of its application."""
+        return self.title == self.public_id
 
     @property
     def honour(self) -> str:

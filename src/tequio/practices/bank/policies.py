@@ -27,18 +27,6 @@ def can_keep_sheet(actor: Actor, sheet: PracticeSheet) -> Decision:
     )
 
 
-def can_change_sheet(actor: Actor, sheet: PracticeSheet) -> Decision:
-    """Correct, translate or publish it, unless it was withdrawn."""
-    return is_in_bank(sheet) if sheet.state == SheetState.WITHDRAWN else can_keep_sheet(actor, sheet)
-
-
-def can_delete_sheet(actor: Actor, sheet: PracticeSheet) -> Decision:
-    """Delete a draft that was never public."""
-    if sheet.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_keep_sheet(actor, sheet)
-
-
 def is_in_bank(sheet: PracticeSheet) -> Decision:
     """Tell whether everybody reads a sheet now."""
     return YES if sheet.state == SheetState.PUBLISHED else no(_("This practice is not in the bank."))
@@ -95,4 +83,4 @@ def can_change_award(actor: Actor, sheet: PracticeSheet) -> Decision:
     """The convener of the call that it came from, with an addendum to the ruling."""
     if sheet.application is None:
         return no(_("This application does not compete."))
-    return is_in_bank(sheet) and can_run_call(actor, sheet.application.call)
+    return can_run_call(actor, sheet.application.call)

@@ -69,7 +69,8 @@ def sheets() -> QuerySet[PracticeSheet]:
         "standing": _ask_pledge("progress", "progress"),
     }
     related = ("jurisdiction", "institution__jurisdiction", "commitment__plan__jurisdiction", "application")
-    return PracticeSheet.objects.select_related(*related).annotate(**more)
+    found: QuerySet[PracticeSheet] = PracticeSheet.objects.select_related(*related).annotate(**more)
+    return found
 
 
 def published_sheets() -> QuerySet[PracticeSheet]:
@@ -175,7 +176,7 @@ def is_altered(sheet: PracticeSheet) -> bool:
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what practices some urns name: the public ones."""
     return {
-        one.urn: Resolved(one.title, one.get_absolute_url(), **one.chain)
+        one.urn: Resolved(one.title, one.get_absolute_url(), **one.envelope)
         for one in _sheets_by_urn(urns)
         if one.is_public
     }

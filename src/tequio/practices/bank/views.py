@@ -28,7 +28,8 @@ from tequio.web import rate
 from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import canonical, page
-from tequio.web.views.forms import answer_form, ask_to_delete, keep_for_later
+from tequio.web.views.forms import answer_form, keep_for_later
+from tequio.web.views.workflow import WorkflowPages
 
 _SENDING = "practices/bank/sending.html"
 _LOCALES = {SPANISH: "es-mx", ENGLISH: "en"}
@@ -66,8 +67,7 @@ def _offer_verbs(request: Request, sheet: PracticeSheet) -> dict[str, Any]:
         "waiting": [one for one in copies if keeps_copies and not one.is_accepted],
         "keeps_copies": keeps_copies,
         "may_ask": policies.can_ask_about(actor, sheet),
-        "may_change": policies.can_change_sheet(actor, sheet),
-        "may_withdraw": policies.can_withdraw_sheet(actor, sheet),
+        "buttons": PAGES.offer(request, sheet),
         "may_listen": policies.can_choose_contact(actor, sheet),
         "is_contact": policies.is_contact(actor, sheet),
     }
@@ -119,10 +119,10 @@ def draft_sheet(request: Request, kind: str) -> HttpResponse:
 def change_sheet(request: Request, public_id: str) -> HttpResponse:
     """Change or correct a sheet."""
     sheet = _find_sheet(request, public_id)
-    require(policies.can_change_sheet(request.actor, sheet))
+    require(actions.WORKFLOW.can_change(request.actor, sheet))
     form, save = (
         forms.SheetForm(posted(request), sheet=sheet, actor=request.actor),
-        partial(actions.change_sheet, sheet=sheet),
+        partial(actions.WORKFLOW.change, item=sheet),
     )
     return answer_form(
         request, form, save, title=_("Correct the sheet"), back=sheet.edit_link, done=_("It was saved."), then=redirect
@@ -133,7 +133,7 @@ def change_sheet(request: Request, public_id: str) -> HttpResponse:
 def translate_sheet(request: Request, public_id: str) -> HttpResponse:
     """Write a sheet in English."""
     sheet = _find_sheet(request, public_id)
-    require(policies.can_change_sheet(request.actor, sheet))
+    require(actions.WORKFLOW.can_change(request.actor, sheet))
     return answer_form(
         request,
         forms.EnglishForm(posted(request), sheet=sheet),
@@ -143,39 +143,6 @@ def translate_sheet(request: Request, public_id: str) -> HttpResponse:
         back=sheet.edit_link,
         done=_("It was saved."),
         then=lambda saved: redirect(f"{saved.get_absolute_url()}?idioma={ENGLISH}"),
-    )
-
-
-@login_required
-def delete_sheet(request: Request, public_id: str) -> HttpResponse:
-    """Delete a sheet that was never public, after asking."""
-    sheet = _find_sheet(request, public_id)
-    require(policies.can_delete_sheet(request.actor, sheet))
-    delete = partial(actions.delete_sheet, sheet=sheet)
-    return ask_to_delete(request, delete, name=sheet, back=sheet.edit_link, then=PRACTICES.link(request).url)
-
-
-@login_required
-@require_POST
-def publish_sheet(request: Request, public_id: str) -> HttpResponse:
-    """Put a practice in the bank."""
-    sheet = actions.publish_sheet(sheet=_find_sheet(request, public_id), actor=request.actor, at=now())
-    messages.success(request, _("The practice is in the bank now."))
-    return redirect(sheet)
-
-
-@login_required
-def withdraw_sheet(request: Request, public_id: str) -> HttpResponse:
-    """Take a practice from the bank."""
-    sheet, title = _find_sheet(request, public_id), _("Withdraw the practice from the bank")
-    require(policies.can_withdraw_sheet(request.actor, sheet))
-    form = (forms.LeavingForm if policies.can_keep_sheet(request.actor, sheet) else RefusableForm)(posted(request))
-    withdraw, lede = (
-        partial(actions.withdraw_sheet, sheet=sheet),
-        _("Only its name stays on its page. This cannot be undone."),
-    )
-    return answer_form(
-        request, form, withdraw, title=title, lede=lede, button=title, is_danger=True, back=sheet.edit_link
     )
 
 
@@ -256,3 +223,6 @@ def _find_sheet(request: Request, public_id: str) -> PracticeSheet:
     if not (sheet.is_public or policies.can_keep_sheet(request.actor, sheet)):
         raise Http404
     return sheet
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, _find_sheet, lambda request, **_keys: PRACTICES.link(request).url)

@@ -22,7 +22,9 @@ from tequio.kit.row import has_changes
 from tequio.paper import typeset
 from tequio.practices.applications.queries import admitted_to, find_altered
 from tequio.practices.bank import actions as bank
+from tequio.practices.bank.models import PracticeSheet
 from tequio.practices.bank.policies import can_enter_application
+from tequio.practices.bank.queries import name_related
 from tequio.practices.checks import take_words
 from tequio.practices.juries.actions import note_addendum, note_missing_signatures
 from tequio.practices.juries.vocab import Amendment
@@ -143,8 +145,8 @@ def publish_addendum(*, ruling: Ruling, reason: str = "", actor: Actor, at: date
     signing.publish_instrument(instrument=act, actor=actor, at=at)
     note_addendum(jury=call.jury, reason=act.title, actor=actor, at=at)
     awards = {one["application"]: one for one in told["awards"]}
-    for urn, sheet in queries.find_sheets(call).items():
-        won = awards.get(urn, {"award": "", "prize": None})
+    for sheet in PracticeSheet.objects.filter(application__call=call).order_by("pk"):
+        won = awards.get(name_related(sheet, "application"), {"award": "", "prize": None})
         bank.change_award(sheet=sheet, award=won["award"], prize=won["prize"], reason=act.title, actor=actor, at=at)
     return ruling
 

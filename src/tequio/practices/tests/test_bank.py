@@ -91,7 +91,7 @@ def test_nobody_writes_in_the_name_of_another_institution(world: SimpleNamespace
         worlds.draft(world, at, **other)
     for actor in (world.liaison, world.other_liaison):
         with pytest.raises(Denied):
-            actions.change_sheet(sheet=worlds.draft(world, at), values=other, actor=actor, at=at)
+            actions.WORKFLOW.change(item=worlds.draft(world, at), values=other, actor=actor, at=at)
 
 
 @pytest.mark.postgres
@@ -138,7 +138,7 @@ def test_what_nobody_translated_or_what_changed_since_is_shown_as_spanish(world:
     assert 'lang="en">Nothing more.' in read(address)
     assert "shown in Spanish" not in read(address)
 
-    actions.change_sheet(sheet=sheet, values={"cost": "Mil pesos."}, reason="Subió.", actor=world.liaison, at=at)
+    actions.WORKFLOW.change(item=sheet, values={"cost": "Mil pesos."}, reason="Subió.", actor=world.liaison, at=at)
 
     shown, paper = read(address), Client().get(sheet.address("pdf", sheet.slug), {"idioma": "en"}).content
     assert all(

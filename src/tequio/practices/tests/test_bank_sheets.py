@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from django.test import Client
 
+from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied
 from tequio.people.models import Jurisdiction, Relay
@@ -62,15 +63,15 @@ def test_keeps_what_was_written_and_cites_each_change(world: SimpleNamespace, at
         link.url for _what, link, _language in queries.list_facts(queries.published_sheets().get()) if link.url
     ] == ["https://example.org/", "https://plan.example/3"]
     for _twice in range(2):
-        actions.publish_sheet(sheet=sheet, **world.own)
-        actions.change_sheet(sheet=sheet, values={"cost": "Mil."}, reason="Subió.", **world.own)
+        actions.WORKFLOW.publish(item=sheet, **world.own)
+        actions.WORKFLOW.change(item=sheet, values={"cost": "Mil."}, reason="Subió.", **world.own)
     assert read_fields(sheet, "revision changed_on reason") == (2, at.date() + DAY, "Subió.")
     assert last_fact(sheet) == (
         "sheet-corrected",
         {"text": queries.write_text(read_fields(sheet))[1], "why": hash_text("Subió.")},
     )
     with refused("", "reason"):
-        actions.change_sheet(sheet=sheet, values={"cost": "Cien."}, **world.own)
+        actions.WORKFLOW.change(item=sheet, values={"cost": "Cien."}, **world.own)
     PracticeSheet.objects.update(outdated={"cost": "Old."})
     for one in (sheet, sheet, world.draft):
         actions.translate_sheet(sheet=one, values={"title": "Playbill", "needs": "Unsaid."}, **world.own)
@@ -81,16 +82,16 @@ def test_keeps_what_was_written_and_cites_each_change(world: SimpleNamespace, at
 
 
 def test_is_changed_only_by_those_who_keep_it(world: SimpleNamespace, at: datetime) -> None:
-    for act, one in (
-        (actions.publish_sheet, world.draft),
-        (actions.delete_sheet, world.draft),
-        (partial(actions.translate_sheet, values={}), world.sheet),
-        (actions.withdraw_sheet, world.sheet),
-        (actions.erase_sheet, world.sheet),
-        (partial(actions.choose_contact, is_contact=True), world.sheet),
+    for act in (
+        partial(actions.WORKFLOW.publish, item=world.draft),
+        partial(actions.WORKFLOW.delete, item=world.draft),
+        partial(actions.translate_sheet, sheet=world.sheet, values={}),
+        partial(actions.WORKFLOW.withdraw, item=world.sheet),
+        partial(actions.erase_sheet, sheet=world.sheet),
+        partial(actions.choose_contact, sheet=world.sheet, is_contact=True),
     ):
         with pytest.raises(Denied):
-            act(sheet=one, actor=world.other_liaison, at=at)
+            act(actor=world.other_liaison, at=at)
     ownerless = PracticeSheet(jurisdiction=world.jurisdiction, kind="open-government")
     for who, may in ((world.coordination, True), (world.liaison, False)):
         assert (
@@ -101,8 +102,8 @@ def test_is_changed_only_by_those_who_keep_it(world: SimpleNamespace, at: dateti
     with refused("one of the two", "institution"):
         worlds_bank.draft(world, at, institution=None)
     with denied("cannot be deleted: it has been public"):
-        actions.delete_sheet(sheet=world.sheet, **world.own)
-    actions.delete_sheet(sheet=world.draft, **world.own)
+        actions.WORKFLOW.delete(item=world.sheet, **world.own)
+    actions.WORKFLOW.delete(item=world.draft, **world.own)
     assert PracticeSheet.objects.get() == world.sheet
 
 
@@ -110,7 +111,7 @@ def test_leaves_with_its_copies_and_its_contact(world: SimpleNamespace, at: date
     sheet, both, source = world.sheet, [world.sheet.urn, world.draft.urn], queries.findable_sheets()
     assert [*source.every()] == [one.urn for one in source.read(both)] == both[:1]
     worlds_bank.tell_copy(sheet, at)
-    gone = actions.withdraw_sheet(sheet=sheet, reason="Cerró.", **world.own)
+    gone = actions.WORKFLOW.withdraw(item=sheet, reason="Cerró.", **world.own)
     assert (read_fields(sheet).contact, sheet.copies.count(), last_fact(sheet)) == (
         None,
         0,
@@ -121,7 +122,7 @@ def test_leaves_with_its_copies_and_its_contact(world: SimpleNamespace, at: date
     assert not any(
         may(world.coordination, gone)
         for may in (
-            policies.can_change_sheet,
+            actions.WORKFLOW.can_change,
             policies.can_withdraw_sheet,
             policies.can_keep_copies,
             policies.can_ask_about,
@@ -129,6 +130,22 @@ def test_leaves_with_its_copies_and_its_contact(world: SimpleNamespace, at: date
     )
     with denied("not in the bank"):
         worlds_bank.tell_copy(sheet, at)
+
+
+def test_comes_back_with_its_accepted_copies_unless_it_was_erased(world: SimpleNamespace, at: datetime) -> None:
+    sheet, flow = world.sheet, actions.WORKFLOW
+    actions.accept_copy(copy=worlds_bank.tell_copy(sheet, at), actor=world.coordination, at=at)
+    worlds_bank.tell_copy(sheet, at, place="Galeana")
+    assert list(flow.list_warnings(sheet, "withdraw")) == ["Se borra 1 aviso de copia que nadie ha leído."]
+
+    flow.withdraw(item=sheet, reason="Cerró.", **world.own)
+    assert queries.count_sheets(world.jurisdiction) == {"practices": 0, "recognised": 0, "copied": 0}
+    flow.restore(item=sheet, reason="Sigue.", **world.own)
+
+    assert (queries.count_sheets(world.jurisdiction)["copied"], sheet.copies.count()) == (1, 1)
+    actions.erase_sheet(sheet=sheet, actor=SYSTEM, at=at)
+    with denied("write it again"):
+        flow.restore(item=sheet, reason="Sigue.", actor=world.coordination, at=at)
 
 
 def test_passes_a_few_questions_on_while_somebody_receives_them(

@@ -20,6 +20,7 @@ from tequio.people.queries import Visitor
 from tequio.people.tests import worlds as people
 from tequio.people.tests.kept import kept
 from tequio.practices.applications import actions as applying
+from tequio.practices.bank import actions as bank
 from tequio.practices.bank.models import PracticeSheet
 from tequio.practices.juries import actions as seating
 from tequio.practices.rulings import actions, queries
@@ -258,6 +259,17 @@ def test_results_changed_in_the_database_are_neither_published_nor_shown(world: 
 
 
 @pytest.mark.postgres
+def test_a_sheet_comes_back_with_what_an_addendum_gave_it_meanwhile(results: SimpleNamespace, at: datetime) -> None:
+    sheet, by = PracticeSheet.objects.get(prize=1), {"actor": results.coordination, "at": at}
+    bank.WORKFLOW.withdraw(item=sheet, reason="Sobra.", **by)
+
+    bank.change_award(sheet=sheet, award="", prize=None, reason="Adenda", **by)
+
+    assert PracticeSheet.objects.get(pk=sheet.pk).reason == "Sobra."
+    assert bank.WORKFLOW.restore(item=sheet, reason="No sobraba.", **by).honour == ""
+
+
+@pytest.mark.postgres
 def test_a_sheet_leaves_the_bank_if_its_applicant_wants_or_its_words_are_erased(
     results: SimpleNamespace, at: datetime
 ) -> None:
@@ -268,5 +280,7 @@ def test_a_sheet_leaves_the_bank_if_its_applicant_wants_or_its_words_are_erased(
     applying.erase_copies(application=results.applications[5], names=["text"], actor=results.coordination, at=at)
 
     assert len(read_rows()) == 4
+    for gone in (own, erased):
+        assert browse(results.coordination).post(gone.address("publish"), {"reason": "Vuelve."}).status_code == 403
     left = str(PracticeSheet.objects.values().get(pk=erased.pk))
     assert [one for one in (erased.title, erased.objective, erased.author) if one in left] == []

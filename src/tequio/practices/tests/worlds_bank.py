@@ -35,7 +35,7 @@ def draft(world: SimpleNamespace, at: datetime, kind: str = "open-government", *
 
 def published(world: SimpleNamespace, at: datetime, **more: Any) -> PracticeSheet:
     """The same, in the bank."""
-    return actions.publish_sheet(sheet=draft(world, at, **more), actor=world.liaison, at=at)
+    return actions.WORKFLOW.publish(item=draft(world, at, **more), actor=world.liaison, at=at)
 
 
 def tell_copy(sheet: PracticeSheet, at: datetime, **more: Any) -> PracticeCopy:

@@ -58,6 +58,13 @@ def fill_sheet(sheet: PracticeSheet, values: Mapping[str, Any]) -> None:
         _check_proactive(sheet)
 
 
+def refuse_second_sheet(sheet: PracticeSheet) -> None:
+    """Refuse a sheet of a pledged practice that has another."""
+    others = PracticeSheet.objects.exclude(pk=sheet.pk).exclude(state=SheetState.WITHDRAWN)
+    if sheet.pledged and others.filter(pledged=sheet.pledged).exists():
+        raise Refused("pledged", _("That practice has its sheet already: correct that one."))
+
+
 def _check_author(sheet: PracticeSheet) -> None:
     if body := sheet.institution:
         if body.jurisdiction_id != sheet.jurisdiction_id or not body.is_listed:
@@ -87,8 +94,7 @@ def _check_proactive(sheet: PracticeSheet) -> None:
     if sheet.pledged:
         if not queries.find_pledged().filter(key=sheet.pledged, body=sheet.institution.current_id).exists():
             raise Refused("pledged", _("Choose a practice that this institution pledged."))
-        if PracticeSheet.objects.filter(pledged=sheet.pledged).exclude(pk=sheet.pk).exclude(state=SheetState.WITHDRAWN):
-            raise Refused("pledged", _("That practice has its sheet already: correct that one."))
+        refuse_second_sheet(sheet)
         if sheet.progress or sheet.link:
             raise Refused(
                 "progress" if sheet.progress else "link",
