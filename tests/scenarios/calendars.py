@@ -132,7 +132,7 @@ def make_call(world: Any) -> Thing:
             practices.change_call(values={"objective": said.words}, **told)
 
     thing = Thing(
-        call, Said("Texto"), lambda: practices.publish_call(call=call, **by(world)), change, ("words", "closes")
+        call, Said("Texto"), lambda: practices.WORKFLOW.publish(item=call, **by(world)), change, ("words", "closes")
     )
     return thing
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date, datetime
 from typing import Any
 
@@ -11,88 +11,82 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
-from tequio.people.models import Jurisdiction
-from tequio.practices import events, policies, queries
+from tequio.people.actions import Workflow
+from tequio.practices import events, exports, policies, queries
 from tequio.practices.models import Call
 from tequio.practices.vocab import RULES, WORDS, CallState
-from tequio.record.actions import audit, record
+from tequio.record.actions import record
 
 
-@transaction.atomic
-def draft_call(*, jurisdiction: Jurisdiction, values: Mapping[str, Any], actor: Actor, at: datetime) -> Call:
-    """Write a call, private until it is published.
+class CallWorkflow(Workflow[Call]):
+    """The life of a call. Publishing fixes its term and its rules; from then on it is cancelled, not withdrawn."""
 
-    `values` has its convener, and of vocab.WORDS and vocab.RULES all that is not to keep its default.
-    """
-    require(policies.can_draft_calls(actor, jurisdiction))
-    call = Call(jurisdiction=jurisdiction, changed_at=at)
-    _fill_call(call, values)
-    call.save()
-    audit(events.CallDrafted(**_name_call(call), after={"call": call.title}), actor=actor, at=at)
-    return call
+    model = Call
+    drafted, deleted = events.CallDrafted, events.CallDeleted
+    published, corrected = events.CallPublished, events.CallCorrected
+    cites_revision = True
+
+    def can_keep(self, actor: Actor, item: Call) -> Decision:
+        return policies.can_run_call(actor, item)
+
+    def can_draft(self, actor: Actor, item: Call) -> Decision:
+        return policies.can_draft_calls(actor, item.jurisdiction)
+
+    def can_change(self, actor: Actor, item: Call) -> Decision:
+        return policies.can_change_call(actor, item)
+
+    def lock(self, item: Call) -> Call:
+        return queries.lock_call(item)
+
+    def fill(self, item: Call, values: Mapping[str, Any], at: datetime) -> None:
+        """Take its convener, and of vocab.WORDS and vocab.RULES all that is not to stay as it is."""
+        _fill_call(item, values)
+        item.changed_at = at
+
+    def hash_words(self, item: Call) -> str:
+        return queries.write_text(item)[1]
+
+    def describe_facts(self, item: Call) -> dict[str, Any]:
+        term = {name: item.on_its_clock(getattr(item, name)).isoformat() for name in ("opens_at", "closes_at")}
+        rules = encode_document(queries.write_rules(item))[1]
+        return term | {"time_zone": item.time_zone, "is_extensible": item.is_extensible, "rules": rules}
+
+    def check_ready(self, item: Call, at: datetime) -> None:
+        if item.closes_at <= at:
+            raise Refused(None, _("The closing date has passed: change it before you publish."))
+
+    def list_warnings(self, item: Call, step: str) -> Iterable[Any]:
+        if step == "publish":
+            yield from (": ".join(one) for one in exports.list_dates(item)[:2])
+            yield _("The deadline, the limits and the requirements are published and cannot be changed.")
+
+    def prepare(self, item: Call, step: str, actor: Actor, at: datetime) -> None:
+        item.revision, item.changed_at = item.revision + 1, at
+
+    def save_revision(
+        self, item: Call, reason: str, revision: int | None, actor: Actor, at: datetime, **known: Any
+    ) -> Call:
+        item.check_revision(revision)
+        if item.is_public:
+            _note_change(item, "corrected", reason, at)
+        return super().save_revision(item, reason, revision, actor, at, **known)
+
+
+WORKFLOW = CallWorkflow()
 
 
 @transaction.atomic
 def change_call(
     *, call: Call, values: Mapping[str, Any], reason: str = "", revision: int | None = None, actor: Actor, at: datetime
 ) -> Call:
-    """Change a draft; of a public call, correct its words with a reason that is published.
-
-    Raises Refused for a change of the term or the rules of a public call, or if somebody else saved since `revision`.
-    """
-    call = queries.lock_call(call)
-    require(policies.can_change_call(actor, call))
+    """Change a draft, or correct the words of a public call. Only the coordination names another convener."""
+    call = WORKFLOW.lock(call)
     if values.get("convener", call.convener) != call.convener:
-        require(policies.can_draft_calls(actor, call.jurisdiction))
-    before = queries.write_text(call)[1]
-    _fill_call(call, values)
-    if queries.write_text(call)[1] == before:
-        return call
-    if revision not in (None, call.revision):
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    if call.is_public:
-        _note_change(call, "corrected", reason, at)
-        record(events.CallCorrected(**_name_call(call), text=_save_call(call, at)), actor=actor, at=at)
-    else:
-        _save_call(call, at)
-        audit(events.CallDrafted(**_name_call(call), after={"call": call.title}), actor=actor, at=at)
-    return call
-
-
-@transaction.atomic
-def delete_call(*, call: Call, actor: Actor, at: datetime) -> None:
-    """Delete a call that was never public."""
-    call = queries.lock_call(call)
-    require(policies.can_delete_call(actor, call))
-    trace = events.CallDeleted(**_name_call(call), before={"call": call.title})
-    call.delete()
-    audit(trace, actor=actor, at=at)
-
-
-@transaction.atomic
-def publish_call(*, call: Call, actor: Actor, at: datetime) -> Call:
-    """Publish a call, which fixes its term and its rules. Once more changes nothing."""
-    call = queries.lock_call(call)
-    require(policies.can_change_call(actor, call))
-    if call.is_public:
-        return call
-    if call.closes_at <= at:
-        raise Refused(None, _("The closing date has passed: change it before you publish."))
-    call.state = CallState.PUBLISHED
-    fact = events.CallPublished(
-        **_name_call(call),
-        opens_at=call.on_its_clock(call.opens_at).isoformat(),
-        closes_at=call.on_its_clock(call.closes_at).isoformat(),
-        time_zone=call.time_zone,
-        is_extensible=call.is_extensible,
-        rules=encode_document(queries.write_rules(call))[1],
-        text=_save_call(call, at),
-    )
-    record(fact, actor=actor, at=at)
-    return call
+        require(policies.can_change_call(actor, call) and WORKFLOW.can_draft(actor, call))
+    return WORKFLOW.change(item=call, values=values, reason=reason, revision=revision, actor=actor, at=at)
 
 
 @transaction.atomic
@@ -108,7 +102,7 @@ def extend_call(
     _note_change(call, "extended", reason, at)
     call.closes_at, call.results_by = closes_at, results_by or call.results_by
     _check_calendar(call)
-    fact = events.CallExtended(**_name_call(call), closes_at=closes_at.isoformat(), text=_save_call(call, at))
+    fact = events.CallExtended(**call.envelope, closes_at=closes_at.isoformat(), text=_save_call(call, at))
     record(fact, actor=actor, at=at)
     return call
 
@@ -120,12 +114,8 @@ def cancel_call(*, call: Call, reason: str, actor: Actor, at: datetime) -> Call:
     require(policies.can_cancel_call(actor, call, at))
     _note_change(call, "cancelled", reason, at)
     call.state = CallState.CANCELLED
-    record(events.CallCancelled(**_name_call(call), text=_save_call(call, at)), actor=actor, at=at)
+    record(events.CallCancelled(**call.envelope, text=_save_call(call, at)), actor=actor, at=at)
     return call
-
-
-def _name_call(call: Call) -> dict[str, Any]:
-    return {"tenant": call.jurisdiction.urn, "subject": call.urn}
 
 
 def _save_call(call: Call, at: datetime) -> str:

@@ -8,14 +8,12 @@ from zoneinfo import ZoneInfo
 from django.db import models
 from django.urls import reverse
 
-from tequio.kit import ids
 from tequio.kit.days import write_digits, write_zoned
 from tequio.kit.route import make_slug
-from tequio.people.models import Inheritable, Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable
 from tequio.people.vocab import Sector
 from tequio.practices.events import CallPassedOn
 from tequio.practices.vocab import LIMITS, LONGEST_LINE, MENTIONS, WINNERS, CallPhase, CallState, Component, Maturity
-from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
@@ -35,13 +33,13 @@ def _default_components() -> list[str]:
     return list(Component.values)
 
 
-class Call(Inheritable):
+class Call(Publishable, Inheritable):
     """The rules of an award (R144: convocatoria). Whoever judges by its term asks `queries.find_phase`."""
 
+    ROUTE = "practices:{}_call"
     PASSED = CallPassedOn
     HOLDER = "convener"
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="practice_calls")
     convener = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="practice_calls")
     title = models.CharField(max_length=LONGEST_LINE)
@@ -84,8 +82,7 @@ class Call(Inheritable):
     state = models.CharField(max_length=10, choices=CallState.choices, default=CallState.DRAFT)
     # Each change since it is public, the oldest first: kind, on, reason, and the closes_at that it had before.
     changes = models.JSONField(default=list)
-    # Counts the changes of its words, so that nobody undoes one without seeing it.
-    revision = models.PositiveIntegerField(default=0)
+    reason = ""  # no column: `changes` holds each
     changed_at = models.DateTimeField()
 
     is_altered = False  # whether its words or rules are not the signed ones; `queries.hold_to_record` finds out
@@ -107,14 +104,6 @@ class Call(Inheritable):
     @property
     def slug(self) -> str:
         return make_slug(self.title) or "convocatoria"
-
-    @property
-    def urn(self) -> str:
-        return record.urn("call", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != CallState.DRAFT
 
     @property
     def hard_limits(self) -> dict[str, int]:

@@ -53,13 +53,6 @@ def can_change_call(actor: Actor, call: Call) -> Decision:
     return can_run_call(actor, call) and is_unsettled(call)
 
 
-def can_delete_call(actor: Actor, call: Call) -> Decision:
-    """Delete a draft that was never public."""
-    if call.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_run_call(actor, call)
-
-
 def can_extend_call(actor: Actor, call: Call, at: datetime) -> Decision:
     """Let it close later: only one that said so, and only before it closes."""
     if not call.is_extensible:

@@ -29,8 +29,8 @@ urlpatterns = [
     re_path(rf"{CALL_ROUTE}/convocatoria\.pdf$", views.download_paper, name="call_pdf"),
     re_path(rf"{CALL_ROUTE}/calendario\.ics$", views.download_calendar, name="call_calendar"),
     re_path(rf"{CALL_ROUTE}/corregir/$", views.write_call, name="change_call"),
-    re_path(rf"{CALL_ROUTE}/eliminar/$", views.delete_call, name="delete_call"),
-    re_path(rf"{CALL_ROUTE}/publicar/$", views.publish_call, name="publish_call"),
+    re_path(rf"{CALL_ROUTE}/eliminar/$", views.PAGES.delete, name="delete_call"),
+    re_path(rf"{CALL_ROUTE}/publicar/$", views.PAGES.publish, name="publish_call"),
     re_path(rf"{CALL_ROUTE}/prorrogar/$", views.extend_call, name="extend_call"),
     re_path(rf"{CALL_ROUTE}/cancelar/$", views.cancel_call, name="cancel_call"),
 ]

@@ -18,17 +18,19 @@ from tequio.practices import actions, exports, forms, policies, queries
 from tequio.practices.lists import CALLS
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import posted
 from tequio.web.page import canonical, page
-from tequio.web.views.forms import answer_form, ask_to_delete
-from tequio.web.ways import Link
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
+
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_signed_call, lambda request, **_keys: CALLS.link(request).url)
 
 
 @require_safe
 def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
     """Show a call, with the term that was signed."""
     call, actor = queries.find_signed_call(request, public_id), request.actor
-    may_change, panels = policies.can_change_call(actor, call), queries.panels_of(call, actor, now())
+    buttons, panels = PAGES.offer(request, call), queries.panels_of(call, actor, now())
     return canonical(request, call, slug) or page(
         request,
         "practices/call.html",
@@ -39,9 +41,9 @@ def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
         changes=exports.list_changes(call),
         sections=exports.list_sections(call),
         panels=panels,
-        may_change=may_change,
+        buttons=buttons,
         may_extend=policies.can_extend_call(actor, call, now()),
-        may_cancel=may_change and policies.can_cancel_call(actor, call, now()),
+        may_cancel=buttons and policies.can_cancel_call(actor, call, now()),
         mark=record.about(call.urn) if call.is_public else None,
     )
 
@@ -76,7 +78,7 @@ def write_call(request: Request, public_id: str = "") -> HttpResponse:
     call = queries.find_signed_call(request, public_id) if public_id else None
     require(policies.can_change_call(actor, call) if call else policies.can_draft_calls(actor, place))
     form = forms.CallForm(request, call)
-    save = partial(actions.change_call, call=call) if call else partial(actions.draft_call, jurisdiction=place)
+    save = partial(actions.change_call, call=call) if call else partial(actions.WORKFLOW.draft, jurisdiction=place)
     if form.is_valid():
         with form.showing_refusals():
             saved = save(**form.arguments, actor=actor, at=now())
@@ -85,37 +87,6 @@ def write_call(request: Request, public_id: str = "") -> HttpResponse:
     title = _("Correct the call for practices") if call else _("Write a call for practices")
     return page(
         request, "practices/write.html", form=form, title=title, back=call.edit_link if call else CALLS.link(request)
-    )
-
-
-@login_required
-def delete_call(request: Request, public_id: str) -> HttpResponse:
-    """Delete a call that was never public, after asking."""
-    call = queries.find_signed_call(request, public_id)
-    require(policies.can_delete_call(request.actor, call))
-    return ask_to_delete(
-        request, partial(actions.delete_call, call=call), name=call, back=call.edit_link, then=CALLS.link(request).url
-    )
-
-
-@login_required
-def publish_call(request: Request, public_id: str) -> HttpResponse:
-    """Publish a call, after saying what can no longer change."""
-    call = queries.find_signed_call(request, public_id)
-    require(policies.can_change_call(request.actor, call))
-    fixed = [": ".join(one) for one in exports.list_dates(call)[:2]]
-    fixed.append(_("The deadline, the limits and the requirements are published and cannot be changed."))
-    title = _("Publish the call for practices")
-    return answer_form(
-        request,
-        RefusableForm(posted(request)),
-        partial(actions.publish_call, call=call),
-        title=title,
-        lede=call,
-        warnings=[Link(one, "") for one in fixed],
-        button=title,
-        back=call.edit_link,
-        done=_("The call for practices is public now."),
     )
 
 

@@ -11,7 +11,7 @@ from tequio.people.actions import open_account
 from tequio.people.models import Institution
 from tequio.people.queries import Visitor
 from tequio.plans.models import ActionPlan
-from tequio.practices.actions import draft_call, publish_call
+from tequio.practices.actions import WORKFLOW
 from tequio.practices.applications import actions
 from tequio.practices.applications.vocab import ApplicationState, AttachmentKind, Partner
 from tequio.practices.vocab import Component
@@ -23,7 +23,7 @@ def tell_call(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any])
     values = {**told, "convener": Institution.objects.listed().get(jurisdiction=place, short_name=told["convener"])}
     values |= {name: datetime.fromisoformat(told[name]) for name in ("opens_at", "closes_at")}
     values |= {name: date.fromisoformat(told[name]) for name in ("jury_by", "results_by", "began_from", "began_until")}
-    publish_call(call=draft_call(jurisdiction=place, values=values, **who), **who)
+    WORKFLOW.publish(item=WORKFLOW.draft(jurisdiction=place, values=values, **who), **who)
 
 
 def tell_application(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:

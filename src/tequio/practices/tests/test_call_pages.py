@@ -85,7 +85,7 @@ def test_says_the_same_on_its_page_on_paper_and_in_a_calendar(client: Client) ->
     call = Call.objects.get()
     assert client.get(call.get_absolute_url()).status_code == client.get(locate("call_pdf", call)).status_code == 404
     assert [one.url for one in list_duties(world.liaison, december)] == [call.get_absolute_url()]
-    actions.publish_call(call=call, actor=world.liaison, at=december)
+    actions.WORKFLOW.publish(item=call, actor=world.liaison, at=december)
 
     page = client.get(call.get_absolute_url()).text
     paper = " ".join(" ".join(read_pages(BytesIO(client.get(locate("call_pdf", call)).content))).split())
@@ -123,7 +123,7 @@ def test_refuses_a_calendar_that_cannot_be(at: datetime) -> None:
     for name, value in wrong.items():
         assert list(fill_call(world, **{name: value}).context["form"].errors) == [name]
     with pytest.raises(Refused, match="ya pasó"):
-        actions.publish_call(call=worlds.draft(world, at), actor=world.coordination, at=at + 5 * WEEK)
+        actions.WORKFLOW.publish(item=worlds.draft(world, at), actor=world.coordination, at=at + 5 * WEEK)
 
 
 def test_is_corrected_in_its_words_and_never_in_its_rules(at: datetime) -> None:
@@ -151,7 +151,7 @@ def test_is_not_extended_by_a_zone_a_column_or_publishing_again(at: datetime, cl
     draft, by = worlds.drafted(call, world.citizen, at), {"call": call, "actor": world.coordination, "at": at}
     Jurisdiction.objects.update(time_zone="America/Tijuana")
     Call.objects.update(closes_at=late + WEEK, is_extensible=True, state="draft", time_zone="America/Tijuana")
-    actions.publish_call(**by)
+    actions.WORKFLOW.publish(item=call, actor=world.coordination, at=at)
     Call.objects.update(state="published")
 
     with clock.frozen(late):

@@ -56,7 +56,7 @@ def test_may_fall_on_one_day_but_not_out_of_order(world: SimpleNamespace, at: da
         with refused("", field):
             worlds.draft(world, at, **fit | {field: value})
     with refused("closing date has passed"):
-        actions.publish_call(call=draft, actor=world.coordination, at=draft.closes_at)
+        actions.WORKFLOW.publish(item=draft, actor=world.coordination, at=draft.closes_at)
 
 
 def test_are_the_conveners_and_the_coordinations_while_it_is_a_draft(world: SimpleNamespace, at: datetime) -> None:
@@ -67,11 +67,12 @@ def test_are_the_conveners_and_the_coordinations_while_it_is_a_draft(world: Simp
     both, source = [draft.urn, world.call.urn], queries.findable_calls()
     assert [*queries.resolve_urns(both)] == [*source.every()] == [one.urn for one in source.read(both)] == both[1:]
     assert exports.print_call({"public_id": draft.public_id}) is None
-    for act in (actions.publish_call, actions.delete_call, partial(actions.change_call, values={})):
+    steps = [partial(one, item=draft) for one in (actions.WORKFLOW.publish, actions.WORKFLOW.delete)]
+    for act in (*steps, partial(actions.change_call, call=draft, values={})):
         with denied("Only the convener"):
-            act(call=draft, actor=world.other_liaison, at=at)
+            act(actor=world.other_liaison, at=at)
     change = partial(actions.change_call, call=draft, actor=world.liaison, at=at + DAY)
-    for act in (change, partial(actions.draft_call, jurisdiction=world.jurisdiction, actor=world.liaison, at=at)):
+    for act in (change, partial(actions.WORKFLOW.draft, jurisdiction=world.jurisdiction, actor=world.liaison, at=at)):
         with denied("Only the coordination"):
             act(values={"convener": world.institutions.participation})
     for _twice in range(2):
@@ -81,8 +82,8 @@ def test_are_the_conveners_and_the_coordinations_while_it_is_a_draft(world: Simp
     with denied("delete it"):
         actions.cancel_call(call=draft, reason="Sobra.", **world.by)
     with denied("cannot be deleted: it has been public"):
-        actions.delete_call(call=world.call, **world.by)
-    actions.delete_call(call=draft, **world.by)
+        actions.WORKFLOW.delete(item=world.call, **world.by)
+    actions.WORKFLOW.delete(item=draft, **world.by)
     assert (Call.objects.get(), trail_of(draft.urn).count()) == (world.call, 3)
 
 

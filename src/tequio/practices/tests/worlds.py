@@ -73,12 +73,14 @@ def draft(world: SimpleNamespace, at: datetime, **more: Any) -> Call:
         "began_from": date(2015, 1, 1),
         "began_until": date(2019, 12, 31),
     }
-    return actions.draft_call(jurisdiction=world.jurisdiction, values=values | more, actor=world.coordination, at=at)
+    return actions.WORKFLOW.draft(
+        jurisdiction=world.jurisdiction, values=values | more, actor=world.coordination, at=at
+    )
 
 
 def published(world: SimpleNamespace, at: datetime, **more: Any) -> Call:
     """Write a call and publish it."""
-    return actions.publish_call(call=draft(world, at, **more), actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=draft(world, at, **more), actor=world.coordination, at=at)
 
 
 def drafted(call: Call, actor: Actor, at: datetime, **more: Any) -> Application:
