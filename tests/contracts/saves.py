@@ -23,7 +23,7 @@ from tequio.forum import actions as forum
 from tequio.forum.floor import actions as floor
 from tequio.forum.joining import actions as joining
 from tequio.forum.sessions import actions as sessions
-from tequio.lab.actions import change_work
+from tequio.lab import actions as lab
 from tequio.notices import actions as notices
 from tequio.outreach.actions import WORKFLOW
 from tequio.people import actions as people
@@ -299,8 +299,8 @@ SAVES: dict[tuple[str, str], Save] = {
     ("catalogue.line-corrected", "change_line"): lambda world, by: inventory.WORKFLOW.change(
         item=world.holding, values={"title": " Otro padrón "}, reason=f"Otra razón: {by['at']}", **by
     ),
-    ("lab.work-corrected", "change_work"): lambda world, by: change_work(
-        work=world.initiative, values={"licence": " MIT "}, reason=f"Otra razón: {by['at']}", **by
+    ("lab.work-corrected", "change_work"): lambda world, by: lab.WORKFLOW.change(
+        item=world.initiative, values={"licence": " MIT "}, reason=f"Otra razón: {by['at']}", **by
     ),
     ("outreach.item-corrected", "change_item"): lambda world, by: WORKFLOW.change(
         item=world.outing, values={"area": " MINA "}, reason=f"Otra razón: {by['at']}", **by

@@ -7,6 +7,7 @@ from collections.abc import Iterator
 
 import pytest
 
+from tests.house.actions_law import is_delegated
 from tests.house.sources import Module, address_of, nobody, own_modules, place, sample
 
 # Words that write whatever they are said to.
@@ -54,7 +55,7 @@ def chain(node: ast.expr) -> tuple[str, list[str]]:
 
 def is_write(node: ast.Call) -> bool:
     """Tell whether a call changes the database."""
-    if not isinstance(node.func, ast.Attribute):
+    if not isinstance(node.func, ast.Attribute) or is_delegated(node):
         return False
     word, (_, before) = node.func.attr, chain(node.func.value)
     if word in ALWAYS:

@@ -2,89 +2,162 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from copy import copy
 from datetime import datetime
 from typing import Any, TypeVar
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import ProtectedError
 from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.models import Version
 from tequio.kit.actor import Actor, System
-from tequio.kit.canonical import hash_text
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import tidy
 from tequio.lab import events, policies, queries
 from tequio.lab.models import Work
 from tequio.lab.vocab import MOST_DRAFTS, State
-from tequio.people.models import Jurisdiction, refuse_deletion
+from tequio.people.actions import Workflow
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import account_of
 from tequio.record.actions import audit, record
 
 T = TypeVar("T", bound=Work)
 
 
-@transaction.atomic
-def draft_work(
-    *,
-    kind: type[T],
-    jurisdiction: Jurisdiction,
-    values: Mapping[str, Any],
-    origin: Work | None = None,
-    actor: Actor,
-    at: datetime,
-) -> T:
-    """Write down a work, in private. `values` are of its TOLD, and `credit`; a fork takes the others from `origin`."""
-    require(policies.can_draft_work(actor, jurisdiction, kind))
-    work = kind(jurisdiction=jurisdiction, kind=kind.NOUN, author=account_of(actor), origin=origin)
-    drafts = Work.objects.filter(author=work.author, state=State.DRAFT)
-    if not policies.can_run_lab(actor, jurisdiction) and drafts.count() >= MOST_DRAFTS:
-        raise Refused(None, _("You have %(n)s drafts already: delete one in “My works” first.") % {"n": MOST_DRAFTS})
-    if origin:
-        origin = queries.lock_work(origin)
-        require(policies.can_fork_work(actor, origin))
-        values = {**{name: getattr(origin, name) for name in origin.TOLD}, **values}
-    _fill_work(work, values)
-    _keep_work(work)
-    require(policies.can_change_work(actor, work))
-    audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
-    return work
+class WorkWorkflow(Workflow[Work]):
+    """The life of a work. It has an author, and all but the coordination's is reviewed: so three steps are its own."""
 
+    model = Work
+    drafted, deleted = events.WorkDrafted, events.WorkDeleted
+    published, corrected, withdrawn = events.WorkPublished, events.WorkCorrected, events.WorkWithdrawn
+    erases = True  # its credit
 
-@transaction.atomic
-def change_work(
-    *, work: T, values: Mapping[str, Any], reason: str = "", revision: int | None = None, actor: Actor, at: datetime
-) -> T:
-    """Change a work. Once it is public that takes a reason, and but for the coordination a review."""
-    work = queries.lock_work(work)
-    require(policies.can_change_work(actor, work))
-    values = {name: value for name, value in values.items() if name != "credit" or policies.is_author(actor, work)}
-    is_reviewed = work.is_public and not policies.can_run_lab(actor, work.jurisdiction_id)
-    changed = copy(queries.preview_proposal(work) if is_reviewed else work)
-    _fill_work(changed, values)
-    before = queries.read_columns(work)
-    news = {name: value for name, value in queries.read_columns(changed).items() if value != before[name]}
-    if not news:
-        return recall_work(work=work, actor=actor, at=at) if is_reviewed and work.proposal else work
-    changed.count_change(reason, revision)
-    # Nobody hands a work to another team. Of a proposal this is only tried.
-    with transaction.atomic():
-        _keep_work(changed)
-        require(policies.can_change_work(actor, changed))
-        transaction.set_rollback(is_reviewed)
-    if is_reviewed:
-        work.proposal, work.revision = news | {"reason": changed.reason}, changed.revision
-        _queue_work(work, actor, at)
-    elif work.is_public:
-        _state_correction(changed, actor, at)
-    else:
+    def can_keep(self, actor: Actor, item: Work) -> Decision:
+        return policies.is_writer(actor, item)
+
+    def can_change(self, actor: Actor, item: Work) -> Decision:
+        return policies.can_change_work(actor, item)
+
+    def can_publish(self, actor: Actor, item: Work) -> Decision:
+        """The coordination: what it writes itself, and what was sent to it."""
+        runs = policies.can_run_lab(actor, item.jurisdiction_id)
+        return runs if item.sent_at else runs and self.can_change(actor, item)
+
+    def can_withdraw(self, actor: Actor, item: Work) -> Decision:
+        """Whoever began it, but not each of a team; and the coordination."""
+        allowed = item.is_withdrawable and item.is_changeable and policies.has_last_word(actor, item)
+        return allowed and self.can_keep(actor, item)
+
+    def asks_reason(self, actor: Actor, item: Work) -> bool:
+        return bool(policies.can_run_lab(actor, item.jurisdiction_id))
+
+    def lock(self, item: Work) -> Work:
+        return queries.lock_work(item)
+
+    def describe_facts(self, item: Work) -> dict[str, Any]:
+        """Keep its title out of the traces: nobody has reviewed it, and its author cannot erase them."""
+        return {"before": {}, "after": {}}
+
+    def check_ready(self, item: Work, at: datetime) -> None:
+        _fill_work(item, {})
+
+    def list_warnings(self, item: Work, step: str) -> Iterable[Any]:
+        return [_("Only its title stays on its page."), *item.list_losses()] if step == "withdraw" else ()
+
+    def prepare(self, item: Work, step: str, actor: Actor, at: datetime) -> None:
+        _end_review(item)
+        if step == "publish":
+            item.revision, item.published_at = item.revision + 1, at
+            _keep_work(item)
+        else:
+            item.credit = ""
+
+    @transaction.atomic
+    def draft(
+        self,
+        *,
+        kind: type[Work] | None = None,
+        jurisdiction: Jurisdiction,
+        values: Mapping[str, Any],
+        origin: Work | None = None,
+        actor: Actor,
+        at: datetime,
+    ) -> Any:
+        """Write down a work, in private. `values` are of its TOLD, and `credit`; a fork takes the rest of `origin`."""
+        kind = kind or self.model
+        require(policies.can_draft_work(actor, jurisdiction, kind))
+        work = kind(jurisdiction=jurisdiction, kind=kind.NOUN, author=account_of(actor), origin=origin)
+        drafts = Work.objects.filter(author=work.author, state=State.DRAFT)
+        if not policies.can_run_lab(actor, jurisdiction) and drafts.count() >= MOST_DRAFTS:
+            raise Refused(
+                None, _("You have %(n)s drafts already: delete one in “My works” first.") % {"n": MOST_DRAFTS}
+            )
+        if origin:
+            origin = queries.lock_work(origin)
+            require(policies.can_fork_work(actor, origin))
+            values = {**{name: getattr(origin, name) for name in origin.TOLD}, **values}
+        _fill_work(work, values)
+        _keep_work(work)
+        require(policies.can_change_work(actor, work))
         audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
-    return work if is_reviewed else changed
+        return work
+
+    @transaction.atomic
+    def change(
+        self,
+        *,
+        item: Work,
+        values: Mapping[str, Any],
+        reason: str = "",
+        revision: int | None = None,
+        actor: Actor,
+        at: datetime,
+    ) -> Any:
+        """Change a work. Once it is public that takes a reason, and but for the coordination a review."""
+        work = self.lock(item)
+        require(policies.can_change_work(actor, work))
+        values = {name: value for name, value in values.items() if name != "credit" or policies.is_author(actor, work)}
+        is_reviewed = work.is_public and not policies.can_run_lab(actor, work.jurisdiction_id)
+        changed = copy(queries.preview_proposal(work) if is_reviewed else work)
+        _fill_work(changed, values)
+        before = queries.read_columns(work)
+        news = {name: value for name, value in queries.read_columns(changed).items() if value != before[name]}
+        if not news:
+            return recall_work(work=work, actor=actor, at=at) if is_reviewed and work.proposal else work
+        changed.count_change(reason, revision)
+        # Nobody hands a work to another team. Of a proposal this is only tried.
+        with transaction.atomic():
+            _keep_work(changed)
+            require(policies.can_change_work(actor, changed))
+            transaction.set_rollback(is_reviewed)
+        if is_reviewed:
+            work.proposal, work.revision = news | {"reason": changed.reason}, changed.revision
+            _queue_work(work, actor, at)
+        elif work.is_public:
+            record(self.build_event(events.WorkCorrected, changed), actor=actor, at=at)
+        else:
+            audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
+        return work if is_reviewed else changed
+
+    @transaction.atomic
+    def publish(self, *, item: Work, revision: int | None = None, actor: Actor, at: datetime) -> Any:
+        """Publish a draft, or the correction that waits. Raises Refused if it changed since `revision` was read."""
+        work = self.lock(item)
+        require(self.can_publish(actor, work))
+        if not (work.is_public and work.sent_at):
+            return super().publish(item=work, revision=revision, actor=actor, at=at)
+        work.check_revision(revision)
+        proposed = queries.read_proposal(work)
+        _fill_work(work, proposed)
+        _end_review(work)
+        _keep_work(work)
+        return self.save_revision(work, proposed.get("reason", ""), None, actor, at)
+
+
+WORKFLOW = WorkWorkflow()
 
 
 @transaction.atomic
@@ -121,51 +194,6 @@ def return_work(*, work: T, reason: str, actor: Actor, at: datetime) -> T:
     work.save()
     audit(events.WorkReturned(**work.envelope), actor=actor, at=at)
     return work
-
-
-@transaction.atomic
-def publish_work(*, work: T, revision: int | None = None, actor: Actor, at: datetime) -> T:
-    """Publish a draft, or the correction that waits. Raises Refused if it changed since `revision` was read."""
-    work = queries.lock_work(work)
-    require(policies.can_publish_work(actor, work))
-    if work.is_public and not work.sent_at:
-        return work
-    proposed = queries.read_proposal(work)
-    work.count_change(proposed.get("reason", ""), revision)
-    work.state, work.published_at = State.PUBLISHED, work.published_at or at
-    _fill_work(work, proposed)
-    _end_review(work)
-    _keep_work(work)
-    if proposed:
-        _state_correction(work, actor, at)
-    else:
-        record(events.WorkPublished(**work.envelope, text=work.write_text()[1]), actor=actor, at=at)
-    return work
-
-
-@transaction.atomic
-def withdraw_work(*, work: T, reason: str = "", actor: Actor, at: datetime) -> T:
-    """Take a work from the public, at once. Only the coordination gives a reason: nobody would review another's."""
-    work = queries.lock_work(work)
-    require(policies.can_withdraw_work(actor, work))
-    work.reason = take_reason(reason) if policies.can_run_lab(actor, work.jurisdiction_id) else ""
-    work.state, work.credit = State.WITHDRAWN, ""
-    _end_review(work)
-    work.save()
-    record(events.WorkWithdrawn(**work.envelope, why=hash_text(work.reason)), actor=actor, at=at)
-    return work
-
-
-@transaction.atomic
-def delete_work(*, work: Work, actor: Actor, at: datetime) -> None:
-    """Delete a work that was never public, unless others belong to it."""
-    work = queries.lock_work(work)
-    require(policies.can_delete_work(actor, work))
-    audit(events.WorkDeleted(**work.envelope), actor=actor, at=at)
-    try:
-        work.delete()
-    except ProtectedError as held:
-        raise refuse_deletion(held) from held
 
 
 @transaction.atomic
@@ -210,9 +238,9 @@ def clear_work(*, work: Work, version: Version, is_repeated: bool, actor: Actor,
     if is_repeated or not is_news:
         audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
     elif is_left:
-        _state_correction(cleared, actor, at)
+        record(WORKFLOW.build_event(events.WorkCorrected, cleared), actor=actor, at=at)
     else:
-        record(events.WorkWithdrawn(**work.envelope, why=hash_text(reason)), actor=actor, at=at)
+        record(WORKFLOW.build_event(events.WorkWithdrawn, cleared), actor=actor, at=at)
 
 
 def _fill_work(work: Work, values: Mapping[str, Any]) -> None:
@@ -233,8 +261,3 @@ def _queue_work(work: Work, actor: Actor, at: datetime) -> None:
 
 def _end_review(work: Work) -> None:
     work.sent_at, work.proposal, work.objection = None, {}, ""
-
-
-def _state_correction(work: Work, actor: Actor, at: datetime) -> None:
-    fact = events.WorkCorrected(**work.envelope, text=work.write_text()[1], why=hash_text(work.reason))
-    record(fact, actor=actor, at=at)

@@ -24,11 +24,11 @@ def answer_work_form(request: Request, form: WorkForm, **more: Any) -> HttpRespo
     work, place = form.item, request.jurisdiction
     told: dict[str, Any]
     if not work.pk:
-        save = partial(actions.draft_work, kind=type(work), jurisdiction=place, origin=work.origin)
+        save = partial(actions.WORKFLOW.draft, kind=type(work), jurisdiction=place, origin=work.origin)
         told = {"title": work.LABEL, "back": Link(NAME, reverse("lab:front", args=[place.slug]))}
         told |= {"lede": _("It is saved as a private draft."), "done": _("The draft was saved.")}
     else:
-        save = partial(actions.change_work, work=work)
+        save = partial(actions.WORKFLOW.change, item=work)
         told = {"title": _("Correct"), "lede": work, "back": link_work(work), "done": _("The change was saved.")}
         if work.is_public and not policies.can_run_lab(request.actor, place):
             told |= {"button": _("Send for review"), "done": ""}

@@ -23,6 +23,7 @@ from tequio.people.models import Publishable, User
 class Work(Publishable):
     """Something that somebody made in the lab, of whichever kind."""
 
+    ROUTE = "lab:{}_work"
     TOLD: ClassVar[tuple[str, ...]] = ("title", "summary")
     LABEL: ClassVar[Any]
     PLURAL: ClassVar[Any]
@@ -95,6 +96,10 @@ class Work(Publishable):
     def can_write(self, actor: Actor) -> Decision:
         """Ask one more condition of whoever writes it, once it is filled in."""
         return YES
+
+    def list_losses(self) -> Iterable[str]:
+        """Return what others lose if it is withdrawn, in sentences."""
+        return ()
 
     def list_versions(self) -> Iterable[Any]:
         """Return the versions of the catalogue that it uses, or their keys."""

@@ -69,22 +69,6 @@ def can_review_work(actor: Actor, work: Work) -> Decision:
     return can_run_lab(actor, work.jurisdiction_id) and (YES if work.sent_at else _NOT_WAITING)
 
 
-def can_publish_work(actor: Actor, work: Work) -> Decision:
-    """The coordination: what it writes itself, and what was sent to it."""
-    return can_review_work(actor, work) or (can_run_lab(actor, work.jurisdiction_id) and can_change_work(actor, work))
-
-
-def can_delete_work(actor: Actor, work: Work) -> Decision:
-    """Delete a draft."""
-    return work.is_deletable and is_writer(actor, work)
-
-
-def can_withdraw_work(actor: Actor, work: Work) -> Decision:
-    """Take it from the public, which is for good: whoever began it, but not each of a team; and the coordination."""
-    allowed = work.is_withdrawable and work.is_changeable and is_writer(actor, work)
-    return allowed and has_last_word(actor, work)
-
-
 def has_last_word(actor: Actor, work: Work) -> Decision:
     """Tell which of its writers may withdraw a work."""
     if coordinates(actor, work.jurisdiction_id):

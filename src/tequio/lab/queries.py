@@ -74,8 +74,13 @@ def written_by(actor: Actor, place: Jurisdiction | int) -> Q:
 
 
 def writes_work(actor: Actor, work: Work) -> bool:
-    """Tell the same of one; no query for a stranger."""
-    return Work.objects.filter(written_by(actor, work.jurisdiction_id), pk=work.pk).exists()
+    """Tell the same of one; a query only to look into its team."""
+    account, kind = account_of(actor), work.own_table
+    if not account:
+        return False
+    if account.pk == work.author_id if kind.WRITER is Writer.ANYBODY else coordinates(actor, work.jurisdiction_id):
+        return True
+    return bool(shared := kind.shared_with(account)) and kind.objects.filter(shared, pk=work.pk).exists()
 
 
 def works_for(actor: Actor, place: Jurisdiction, kind: type[Work] = Work) -> QuerySet[Any]:

@@ -119,7 +119,7 @@ def forget_author(user: User, actor: Actor, at: datetime) -> None:
             actions.recall_work(work=left, actor=actor, at=at)
         elif not left.is_public:
             with suppress(Refused):  # the work of others rests on it
-                actions.delete_work(work=left, actor=actor, at=at)
+                actions.WORKFLOW.delete(item=left, actor=actor, at=at)
 
 
 def forget_version(version: Version, is_repeated: bool, actor: Actor, at: datetime) -> None:

@@ -28,18 +28,24 @@ from tequio.lab.vocab import CARDS, LICENCE_NOTE, PURPOSE, SECTIONS, State, Writ
 from tequio.people.queries import Request, account_of
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
+from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
 from tequio.web.views.lists import PER_PAGE
+from tequio.web.views.workflow import Buttons, WorkflowPages
 from tequio.web.ways import Link
 
+PAGES = WorkflowPages(
+    actions.WORKFLOW,
+    lambda request, public_id: queries.find_work(request, Work, public_id),
+    lambda request, **_keys: reverse("lab:own_works", args=[request.jurisdiction.slug]),
+)
 NEWEST = 6
 _SENT = _("It was sent for review. You will get an email with the answer.")
 _STEPS: dict[str, tuple[Any, Any]] = {
     "send": (actions.send_work, _SENT),
     "recall": (actions.recall_work, _("It is no longer waiting for review.")),
-    "publish": (actions.publish_work, _("Everybody can read it now.")),
+    "publish": (actions.WORKFLOW.publish, _("Everybody can read it now.")),
     "erase": (actions.erase_credit, _("The credit was erased.")),
 }
 
@@ -105,13 +111,14 @@ def _read_keeping(request: Request, work: Work) -> dict[str, Any]:
     """Return what only those see who write or review a work."""
     is_own, may_review = queries.writes_work(request.actor, work), policies.can_review_work(request.actor, work)
     is_writer = is_own or (work.is_public and _reviews(request))
+    buttons = PAGES.offer(request, work) if is_writer or may_review else Buttons()
     return {
         "is_own": is_own,
         "is_writer": is_writer,
         "runs_lab": _reviews(request),
-        "may_change": is_writer and policies.can_change_work(request.actor, work),
+        "buttons": buttons,
+        "may_change": "change" in buttons.urls,
         "may_review": may_review,
-        "may_withdraw": is_writer and work.is_changeable and policies.has_last_word(request.actor, work),
         "differences": queries.list_differences(work) if may_review or (is_own and not _reviews(request)) else (),
     }
 
@@ -158,7 +165,7 @@ def fork_work(request: Request, public_id: str) -> HttpResponse:
     return answer_form(
         request,
         RefusableForm(posted(request)),
-        partial(actions.draft_work, kind=type(work), jurisdiction=work.jurisdiction, values={}, origin=work),
+        partial(actions.WORKFLOW.draft, kind=type(work), jurisdiction=work.jurisdiction, values={}, origin=work),
         title=_("Make my own version"),
         lede=_("You get a private copy to change as you like. It will always say where it comes from."),
         button=_("Make my own version"),
@@ -174,9 +181,9 @@ def move_work(request: Request, public_id: str) -> HttpResponse:
     work, form = queries.find_work(request, Work, public_id), StepForm(request.POST)
     if form.is_valid() and (step := form.cleaned_data["step"]) in _STEPS:
         action, done = _STEPS[step]
-        read = {"revision": form.cleaned_data["revision"]} if step == "publish" else {}
+        read = {"item": work, "revision": form.cleaned_data["revision"]} if step == "publish" else {"work": work}
         with showing_refusals(request):
-            action(work=work, **read, actor=request.actor, at=now())
+            action(**read, actor=request.actor, at=now())
             messages.success(request, done)
     return redirect(work)
 
@@ -196,29 +203,6 @@ def return_work(request: Request, public_id: str) -> HttpResponse:
         back=link_work(work),
         done=_("It was returned, and whoever sent it gets your reason."),
         then=lambda _made: redirect("lab:own_works", request.jurisdiction.slug),
-    )
-
-
-@login_required
-def withdraw_work(request: Request, public_id: str) -> HttpResponse:
-    """Take a work from the public, or delete a draft; after asking."""
-    work = queries.find_work(request, Work, public_id)
-    if not work.is_public:
-        require(policies.can_delete_work(request.actor, work))
-        own = reverse("lab:own_works", args=[request.jurisdiction.slug])
-        return ask_to_delete(
-            request, partial(actions.delete_work, work=work), name=work, back=link_work(work), then=own
-        )
-    require(policies.can_withdraw_work(request.actor, work))
-    return answer_form(
-        request,
-        (WithdrawalForm if _reviews(request) else RefusableForm)(posted(request)),
-        partial(actions.withdraw_work, work=work),
-        title=_("Withdraw"),
-        lede=_("Only its title stays on its page. This cannot be undone."),
-        button=_("Withdraw"),
-        is_danger=True,
-        back=link_work(work),
     )
 
 

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from tequio.catalogue.queries.datasets import published_datasets
-from tequio.lab.actions import draft_work, publish_work
+from tequio.lab.actions import WORKFLOW
 from tequio.lab.charts.models import Chart
 from tequio.plans.models import ActionPlan
 
@@ -15,7 +15,7 @@ def tell_chart(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]
     """Publish a chart of the newest version of a dataset."""
     dataset = published_datasets().get(jurisdiction=plan.jurisdiction, title=told["dataset"])
     values = {**told, "version": dataset.current, "credit": "Equipo inventado para la demostración"}
-    publish_work(work=draft_work(kind=Chart, jurisdiction=plan.jurisdiction, values=values, **who), **who)
+    WORKFLOW.publish(item=WORKFLOW.draft(kind=Chart, jurisdiction=plan.jurisdiction, values=values, **who), **who)
 
 
 TELLERS = {"chart": tell_chart}

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from tequio.catalogue.queries.citing import offer_versions
-from tequio.lab.actions import draft_work, publish_work
+from tequio.lab.actions import WORKFLOW
 from tequio.lab.initiatives.models import Initiative
 from tequio.plans.models import ActionPlan
 
@@ -15,7 +15,7 @@ def tell_initiative(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str,
     """Publish an initiative that uses the newest versions of some datasets."""
     newest = {one.dataset.title: one.urn for one in offer_versions(plan.jurisdiction)}
     values = {**told, "sources": [newest[title] for title in told["datasets"]]}
-    publish_work(work=draft_work(kind=Initiative, jurisdiction=plan.jurisdiction, values=values, **who), **who)
+    WORKFLOW.publish(item=WORKFLOW.draft(kind=Initiative, jurisdiction=plan.jurisdiction, values=values, **who), **who)
 
 
 TELLERS = {"initiative": tell_initiative}

@@ -112,9 +112,9 @@ def edit_map(request: Request, work: Map) -> HttpResponse:
 def _save_map(request: Request, form: MapForm) -> HttpResponse:
     said = form.arguments | {"actor": request.actor, "at": now()}
     if form.item.pk:
-        work = actions.change_work(work=form.item, **said)
+        work = actions.WORKFLOW.change(item=form.item, **said)
     else:
-        work = actions.draft_work(kind=Map, jurisdiction=request.jurisdiction, **said)
+        work = actions.WORKFLOW.draft(kind=Map, jurisdiction=request.jurisdiction, **said)
     if not work.is_public:
         messages.success(request, _("The draft was saved."))
     return redirect(work.address("map_server" if request.POST.get("then") == "server" else "work"))

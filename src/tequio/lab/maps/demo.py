@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from typing import Any
 
-from tequio.lab.actions import draft_work, publish_work
+from tequio.lab.actions import WORKFLOW
 from tequio.lab.maps import queries
 from tequio.lab.maps.models import Map
 from tequio.plans.models import ActionPlan
@@ -18,7 +18,7 @@ def tell_map(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) 
         **told,
         "layers": [queries.pin_version(offered[title]) | style for title, style in told["layers"].items()],
     }
-    publish_work(work=draft_work(kind=Map, jurisdiction=plan.jurisdiction, values=values, **who), **who)
+    WORKFLOW.publish(item=WORKFLOW.draft(kind=Map, jurisdiction=plan.jurisdiction, values=values, **who), **who)
 
 
 TELLERS = {"map": tell_map}

@@ -7,7 +7,7 @@ from typing import Any
 
 from tequio.catalogue.queries.citing import offer_versions
 from tequio.consultations.priorities.queries import find_winners
-from tequio.lab.actions import change_work, draft_work, publish_work
+from tequio.lab.actions import WORKFLOW
 from tequio.lab.maps.models import Map
 from tequio.lab.models import Work
 from tequio.lab.pilots import actions
@@ -44,7 +44,7 @@ def tell_prototype_version(plan: ActionPlan, told: Told, who: Told) -> None:
     """Add a version that people tried."""
     made = _find_told(plan, Prototype)
     editions = [*made.editions, {**told, "on": who["at"].date().isoformat()}]
-    change_work(work=made, values={"editions": editions}, reason=f"Se agregó la versión {len(editions)}.", **who)
+    WORKFLOW.change(item=made, values={"editions": editions}, reason=f"Se agregó la versión {len(editions)}.", **who)
 
 
 def tell_pilot_results(plan: ActionPlan, told: Told, who: Told) -> None:
@@ -91,7 +91,7 @@ def _find_told(plan: ActionPlan, kind: type[Work], **named: str) -> Any:
 
 
 def _publish_told(plan: ActionPlan, kind: type[Work], values: Told, who: Told) -> None:
-    publish_work(work=draft_work(kind=kind, jurisdiction=plan.jurisdiction, values=values, **who), **who)
+    WORKFLOW.publish(item=WORKFLOW.draft(kind=kind, jurisdiction=plan.jurisdiction, values=values, **who), **who)
 
 
 TELLERS = {

@@ -8,7 +8,7 @@ from typing import Any
 
 from tequio.gatherings.actions import announce_gathering, draft_gathering
 from tequio.kit import clock
-from tequio.lab.actions import change_work, draft_work, publish_work, send_work
+from tequio.lab.actions import WORKFLOW, send_work
 from tequio.lab.models import list_kinds
 from tequio.lab.programme import actions
 from tequio.lab.programme.models import Challenge, Mentor, Programme, Space, Team
@@ -54,7 +54,9 @@ def tell_launch(plan: ActionPlan, told: Told, who: Told) -> None:
     place = plan.jurisdiction
     values = {**told["gathering"], "on": place.day_of(who["at"]).replace(day=1), "precision": "month"}
     launch = announce_gathering(gathering=draft_gathering(jurisdiction=place, values=values, **who), **who)
-    change_work(work=Programme.objects.get(jurisdiction=place), values={"gathering": launch}, reason=told["why"], **who)
+    WORKFLOW.change(
+        item=Programme.objects.get(jurisdiction=place), values={"gathering": launch}, reason=told["why"], **who
+    )
 
 
 def tell_booking(plan: ActionPlan, told: Told, who: Told) -> None:
@@ -72,8 +74,8 @@ def _act_as(email: str, who: Told) -> Told:
 
 def _publish_told(plan: ActionPlan, kind: Any, told: Told, who: Told) -> Any:
     author = _act_as(told["by"], who) if "by" in told else who
-    work = draft_work(kind=kind, jurisdiction=plan.jurisdiction, values=told, **author)
-    return publish_work(work=send_work(work=work, **author) if "by" in told else work, **who)
+    work = WORKFLOW.draft(kind=kind, jurisdiction=plan.jurisdiction, values=told, **author)
+    return WORKFLOW.publish(item=send_work(work=work, **author) if "by" in told else work, **who)
 
 
 TELLERS = {

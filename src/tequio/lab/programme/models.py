@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from collections.abc import Iterable
 from datetime import date, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
@@ -12,12 +13,12 @@ from django.db import models
 from django.db.models import F, Q
 from django.utils.dates import WEEKDAYS
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
+from django.utils.translation import ngettext, pgettext_lazy
 
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import Presence
 from tequio.kit import ids
-from tequio.kit.clock import today
+from tequio.kit.clock import now, today
 from tequio.kit.days import write_day
 from tequio.kit.hours import read_hours
 from tequio.kit.policy import YES, Decision, Refused, no
@@ -132,6 +133,14 @@ class Space(WorkKind):
             raise Refused("venue", _("Say where it is, so that people can get there."))
         for name in WEEK:
             self.read_day(name)
+
+    def list_losses(self) -> Iterable[str]:
+        if n := self.bookings.filter(is_cancelled=False, ends_at__gt=now()).count():
+            yield ngettext(
+                "%(n)s booking is cancelled, and whoever made it is told.",
+                "%(n)s bookings are cancelled, and whoever made them is told.",
+                n,
+            ) % {"n": n}
 
     @property
     def is_remote(self) -> bool:

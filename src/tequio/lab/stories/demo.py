@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from typing import Any
 
 from tequio.catalogue.queries.datasets import readable_versions
-from tequio.lab.actions import draft_work, publish_work
+from tequio.lab.actions import WORKFLOW
 from tequio.lab.questions.models import Asking
 from tequio.lab.stories.marks import Pin, add_pin
 from tequio.lab.stories.models import Story
@@ -23,7 +23,7 @@ def tell_story(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]
         address = write_question(asking, name.split()[0], one.get("shape", "")) + one.get("cell", "")
         text = add_pin(text, Pin(name, address, one["title"]))
     values = {**told, "text": text}
-    publish_work(work=draft_work(kind=Story, jurisdiction=plan.jurisdiction, values=values, **who), **who)
+    WORKFLOW.publish(item=WORKFLOW.draft(kind=Story, jurisdiction=plan.jurisdiction, values=values, **who), **who)
 
 
 TELLERS = {"data_story": tell_story}

@@ -17,5 +17,5 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.map_reading = worlds_maps.keep_copy(work, by, at)
     (copied,) = queries.pin_reading(world.map_reading, [])
     layers = [copied | worlds_maps.CREDITED, queries.pin_version(queries.offer_layers(world.jurisdiction)[0])]
-    actions.change_work(work=work, values={"layers": layers}, actor=by, at=at)
-    world.lab_map = actions.publish_work(work=work, actor=by, at=at)
+    actions.WORKFLOW.change(item=work, values={"layers": layers}, actor=by, at=at)
+    world.lab_map = actions.WORKFLOW.publish(item=work, actor=by, at=at)

@@ -179,7 +179,7 @@ def test_a_team_saves_it_with_a_reflection_changes_it_and_finds_it_in_the_galler
     assert not cells(read(GALLERY))
     assert browse().get(f"{chart.get_absolute_url()}grafica.svg").status_code == 404
     actions.send_work(work=chart, actor=world.citizen, at=at)
-    actions.publish_work(work=chart, actor=world.coordination, at=at)
+    actions.WORKFLOW.publish(item=chart, actor=world.coordination, at=at)
 
     for page in (read(GALLERY), read(chart.get_absolute_url())):
         assert cells(page) == ["Fugas", "397", "Baches", "178"]

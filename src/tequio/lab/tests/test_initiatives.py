@@ -29,7 +29,7 @@ def test_it_stands_with_its_credit_beside_each_dataset_that_it_uses(at: datetime
     work = actions.send_work(work=Initiative.objects.get(), actor=world.citizen, at=at)
     assert queries.cite_dataset(used[0].dataset) == []
 
-    actions.publish_work(work=work, actor=world.coordination, at=at)
+    actions.WORKFLOW.publish(item=work, actor=world.coordination, at=at)
 
     page = browse().get(work.get_absolute_url()).text
     assert 'href="https://example.org/a" rel="nofollow ugc' in page

@@ -48,8 +48,8 @@ def publish_both(world, at, features=WELLS, **style):
     work, by = worlds.draft(world, at, Map, title="Colonias y pozos"), {"actor": world.coordination, "at": at}
     reading = worlds_maps.keep_copy(work, world.coordination, at, features)
     below, above = queries.pin_reading(reading, [queries.pin_version(world.version)])
-    actions.change_work(work=work, values={"layers": [below, above | CREDITED | style]}, **by)
-    return actions.publish_work(work=work, **by)
+    actions.WORKFLOW.change(item=work, values={"layers": [below, above | CREDITED | style]}, **by)
+    return actions.WORKFLOW.publish(item=work, **by)
 
 
 @pytest.mark.slow
@@ -170,7 +170,7 @@ def test_a_neighbour_brings_a_layer_publishes_it_and_reads_it_again(world, at, c
         send(editor, {"1-source": "Instituto de Ejemplo", "1-licence": "cc0-1.0", "1-style": "size"})
         assert client.get(first).status_code == 404
         actions.send_work(work=work, actor=world.citizen, at=at)
-        work = actions.publish_work(work=work, actor=world.coordination, at=at)
+        work = actions.WORKFLOW.publish(item=work, actor=world.coordination, at=at)
         assert sha256(client.get(first).content).hexdigest() in work.write_text()[0]
         server.pages["/pozos"] = collect(WELLS[:3])
         send(shown)
@@ -179,7 +179,7 @@ def test_a_neighbour_brings_a_layer_publishes_it_and_reads_it_again(world, at, c
     send(editor, reason="Cerraron dos pozos.")
     assert [one.get(second).status_code for one in (client, author)] == [404, 200]
     assert "5 lugares" in client.get(work.get_absolute_url()).text
-    (layer,) = actions.publish_work(work=work, actor=world.coordination, at=at).layers
+    (layer,) = actions.WORKFLOW.publish(item=work, actor=world.coordination, at=at).layers
     assert (layer["style"], client.get(second).json()["features"]) == ("size", WELLS[:3])
     Reading.objects.update(at=at - timedelta(days=8))
     tasks.remove_spare_readings.call()
@@ -188,8 +188,8 @@ def test_a_neighbour_brings_a_layer_publishes_it_and_reads_it_again(world, at, c
 
 def test_what_is_withdrawn_leaves_every_map(world, at, client) -> None:
     work, by = publish_both(world, at), {"actor": world.coordination, "at": at}
-    fork = actions.draft_work(kind=Map, jurisdiction=world.jurisdiction, values={}, origin=work, **by)
-    actions.publish_work(work=fork, **by)
+    fork = actions.WORKFLOW.draft(kind=Map, jurisdiction=world.jurisdiction, values={}, origin=work, **by)
+    actions.WORKFLOW.publish(item=fork, **by)
     page = fork.get_absolute_url()
     addresses = (page, fork.address("map_drawing"), f"{page}capas/{work.layers[1]['reading']}.geojson")
 
@@ -199,7 +199,7 @@ def test_what_is_withdrawn_leaves_every_map(world, at, client) -> None:
     assert find("Nogal") == [True, True, False]
     withdraw_version(version=world.version, reason="Tenía errores.", actor=world.liaison, at=at)
     assert (find("Nogal"), find("Pozo 1")) == ([False] * 3, [True] * 3)
-    actions.withdraw_work(work=work, reason="No había permiso.", **by)
+    actions.WORKFLOW.withdraw(item=work, reason="No había permiso.", **by)
     assert (find("Pozo 1"), find("ya no se muestra")[0]) == ([False] * 3, True)
     tasks.remove_spare_readings.call()
     assert not Blob.objects.filter(pk=work.layers[1]["sha256"]).exists()

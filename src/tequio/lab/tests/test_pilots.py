@@ -114,14 +114,14 @@ def test_only_its_team_writes_a_prototype_and_each_version_is_reviewed():
         assert list(send("nueva", **{name: value}).context["form"].errors) == [name]
     assert (send("7").status_code, send("nueva").status_code) == (404, 302)
     assert "Llega tarde." not in read(made)
-    works.publish_work(work=made, **by(world.coordination))
+    works.WORKFLOW.publish(item=made, **by(world.coordination))
 
     assert all(one in read(made) for one in ("Vecinas (12)", "Llega tarde.", "Sale la víspera.", "MIT"))
     assert "Último cambio Se agregó la versión 1." in read(made)
     assert "ya probó un prototipo" in read(world.pilot)
     assert "on" in send("nueva", on="2023-10-01").context["form"].errors
     send("1", is_removed="on", reason="Era de otro.")
-    assert works.publish_work(work=made, **by(world.coordination)).editions == []
+    assert works.WORKFLOW.publish(item=made, **by(world.coordination)).editions == []
 
 
 @pytest.mark.postgres
@@ -129,9 +129,9 @@ def test_only_the_coordination_withdraws_its_team():
     world = pilots.with_pilot(AT)
 
     with pytest.raises(Denied, match="piloto publicado"):
-        works.withdraw_work(work=world.pilot.team, **by(world.citizen))
+        works.WORKFLOW.withdraw(item=world.pilot.team, **by(world.citizen))
 
-    gone = works.withdraw_work(work=world.pilot.team, reason="Se disolvió.", **by(world.coordination))
+    gone = works.WORKFLOW.withdraw(item=world.pilot.team, reason="Se disolvió.", **by(world.coordination))
     assert gone.state == "withdrawn"
 
 
@@ -147,8 +147,8 @@ def test_a_tester_speaks_without_an_account_and_what_was_evaluated_stays():
     drain()
     assert [one.to for one in mail.outbox if "tu prototipo" in one.subject] == [[world.citizen.user.email]]
     with pytest.raises(Denied, match="evaluación"):
-        works.withdraw_work(work=made, **by(world.citizen))
-    works.withdraw_work(work=made, reason="Error.", **by(world.coordination))
+        works.WORKFLOW.withdraw(item=made, **by(world.citizen))
+    works.WORKFLOW.withdraw(item=made, reason="Error.", **by(world.coordination))
     assert tester.get(talk).status_code == 404
 
 
@@ -157,7 +157,7 @@ def test_the_commitment_leads_to_its_programme_while_that_is_published():
     world = pilots.with_pilot(AT)
     programme = world.lab_team.challenge.programme
     assert programme.get_absolute_url() in worlds.browse().get(world.lab.get_absolute_url()).text
-    works.withdraw_work(work=programme, reason="Error.", **by(world.coordination))
+    works.WORKFLOW.withdraw(item=programme, reason="Error.", **by(world.coordination))
     assert "Su programa" not in read(world.lab)
 
 
@@ -176,7 +176,7 @@ def test_its_one_report_is_a_pdf_and_proves_a_milestone():
     assert [(one.kind, one.url.endswith(report.get_absolute_url())) for one in leaf.evidence.all()] == [
         ("results-report", True)
     ]
-    works.withdraw_work(work=report, reason="Error.", **by(world.coordination))
+    works.WORKFLOW.withdraw(item=report, reason="Error.", **by(world.coordination))
     assert worlds.browse().get(url).status_code == 404
 
 
@@ -217,7 +217,7 @@ def test_only_the_institution_answers_and_its_no_stays_public():
     )
 
     with pytest.raises(Denied):
-        works.withdraw_work(work=world.handover, reason="Se ve mal.", **by(world.coordination))
+        works.WORKFLOW.withdraw(item=world.handover, reason="Se ve mal.", **by(world.coordination))
     pilots.offer(world, AT, world.institutions.participation)
     assert (owed(world.liaison), owed(world.other_liaison)) == ([], ["answer"])
     assert "No hay personal." in read(world.pilot)

@@ -16,7 +16,7 @@ from django.test.utils import CaptureQueriesContext
 from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
-from tequio.lab.actions import change_work, withdraw_work
+from tequio.lab.actions import WORKFLOW
 from tequio.lab.programme import actions, slots, tasks
 from tequio.lab.programme.models import Booking, Space
 from tequio.lab.programme.queries.agenda import read_week
@@ -152,10 +152,12 @@ def test_tells_whoever_booked_when_it_changes_or_is_withdrawn(world: SimpleNames
     read_mail()
     actions.set_link(space=world.space, link="https://otra.example/", **by)
     assert "https://otra.example/" in read_mail()[0]
-    change_work(work=world.space, values={"tuesday": "de 4 a 6 p. m."}, reason="Verano.", **by)
+    WORKFLOW.change(item=world.space, values={"tuesday": "de 4 a 6 p. m."}, reason="Verano.", **by)
     assert "ya no abre en este horario" in read_mail()[0]
     assert Space.objects.get().link == "https://otra.example/"
-    withdraw_work(work=world.space, reason="Obras.", **by)
+    with clock.frozen(by["at"]):
+        assert "Se cancela 1 reservación" in list(WORKFLOW.list_warnings(world.space, "withdraw"))[1]
+    WORKFLOW.withdraw(item=world.space, reason="Obras.", **by)
     assert "METHOD:CANCEL" in read_mail()[1]
     with pytest.raises(Denied):
         book(world)

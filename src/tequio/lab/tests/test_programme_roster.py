@@ -10,7 +10,7 @@ import pytest
 
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
-from tequio.lab.actions import withdraw_work
+from tequio.lab.actions import WORKFLOW
 from tequio.lab.programme import actions, lists, policies, queries, slots
 from tequio.lab.programme.actions import teams
 from tequio.lab.programme.models import Challenge, Member, Mentor, Programme, Space, Team
@@ -67,7 +67,7 @@ def test_a_name_is_public_once_its_member_is_admitted_and_that_very_name_was_rea
     ask(at)
     assert (news(), named()) == (["enlace admitted"], (["Ana Luz"], 0))
     with denied("whoever began it"):
-        withdraw_work(work=team, actor=who, at=at)
+        WORKFLOW.withdraw(item=team, actor=who, at=at)
     ask(at, name="Eva")
     assert named() == ([], 1)
     with refused("changed meanwhile"):

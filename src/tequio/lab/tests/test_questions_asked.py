@@ -153,7 +153,7 @@ def test_is_saved_from_the_explorer_published_and_forked(world: SimpleNamespace,
     url = author.post(find_link(explorer, "Guardar esta pregunta"), {"title": "¿Qué se reporta?"}).url
     assert other.get(url).status_code == 404
     saved = actions.send_work(work=SavedQuestion.objects.get(wish=wish), actor=world.citizen, at=at)
-    actions.publish_work(work=saved, actor=world.coordination, at=at)
+    actions.WORKFLOW.publish(item=saved, actor=world.coordination, at=at)
     assert ">397<" in worlds.browse().get(url).text
 
     changing = other.post(saved.address("fork_work")).url

@@ -141,7 +141,7 @@ def test_a_map_keeps_only_so_many_private_copies_and_has_no_drawing_once_withdra
     with refused("1 unpublished copies"):
         worlds_maps.keep_copy(work, world.coordination, at)
     assert client.get(locate("map_drawing", work)).status_code == 200
-    actions.withdraw_work(work=work, reason="Tenía errores.", actor=world.coordination, at=at)
+    actions.WORKFLOW.withdraw(item=work, reason="Tenía errores.", actor=world.coordination, at=at)
     assert client.get(locate("map_drawing", work)).status_code == 404
 
 

@@ -113,11 +113,11 @@ def test_is_written_by_choosing_and_pasting_and_ignores_what_becomes_of_its_char
     story = Story.objects.get()
     assert {read(story, tail).status_code for tail in ("", "recalcular/", "historia.pdf", "historia.html")} == {404}
     assert "130 reportes" not in find(browse().get(world.claims), "//main")[0]
-    actions.publish_work(work=actions.send_work(work=story, actor=world.citizen, at=world.at), **world.by)
+    actions.WORKFLOW.publish(item=actions.send_work(work=story, actor=world.citizen, at=world.at), **world.by)
     before = find(read(story), "//div[@class='story']")
 
-    actions.change_work(work=chart, values={"title": "Otra", "wish": "agrupar=tema"}, reason="Un error", **world.by)
-    actions.withdraw_work(work=chart, reason="Un error", **world.by)
+    actions.WORKFLOW.change(item=chart, values={"title": "Otra", "wish": "agrupar=tema"}, reason="Un error", **world.by)
+    actions.WORKFLOW.withdraw(item=chart, reason="Un error", **world.by)
 
     assert find(read(story), "//div[@class='story']") == before
     assert find(read(story), f"{NUMBERS}/@href") == [Asking(world.version, BY_PLACE).get_absolute_url()]
@@ -163,7 +163,7 @@ def test_is_run_again_by_anybody_and_corrected_by_its_author(world: Any) -> None
     press(author, editor, author.get(editor))
     assert find(read(story, who=world.coordination), "//del/text()") == story.text.splitlines()[-5:-3]
     assert find(read(story), NUMBERS) == ["575", "75", "73,151.50"]
-    actions.publish_work(work=story, **world.by)
+    actions.WORKFLOW.publish(item=story, **world.by)
     assert find(read(story), NUMBERS) == ["695", "75", "73,151.50"]
     assert sorted(one.number for one in story.versions.all()) == [1, 2]
 
@@ -176,7 +176,9 @@ def test_keeps_its_map_as_it_was_until_its_author_takes_newer_data(world: Any) -
     story, staff = publish(world, made.get_absolute_url()), browse(world.coordination)
     (before,) = find(read(story), "//figure")
 
-    actions.change_work(work=made, values={"layers": [made.layers[0] | {"title": "Otra"}]}, reason="Error", **world.by)
+    actions.WORKFLOW.change(
+        item=made, values={"layers": [made.layers[0] | {"title": "Otra"}]}, reason="Error", **world.by
+    )
     newer = catalogue.publish(world, version.dataset, world.at, worlds_maps.write_neighbourhoods([("Olmo", "Sur", 9)]))
 
     assert find(read(story), "//figure") == [before]
@@ -203,7 +205,7 @@ def test_is_found_from_its_dataset_down_to_the_sentence(world: Any) -> None:
     ]
     assert find(read(story), "//a[@class='quoted']") == quoted
     assert f"{story.get_absolute_url()}#cifra-2" in find(claims, "//@href")
-    actions.withdraw_work(work=story, actor=world.citizen, at=world.at)
+    actions.WORKFLOW.withdraw(item=story, actor=world.citizen, at=world.at)
     assert "Apodaca" not in browse().get(world.claims).text
     assert read(story, "historia.html").status_code == 404
 
@@ -224,9 +226,9 @@ def test_leaves_as_one_file_and_as_an_accessible_pdf(world: Any) -> None:
 @pytest.mark.postgres
 def test_says_its_licence_its_origin_and_what_was_counted_wherever_it_goes(world: Any, monkeypatch: Any) -> None:
     first = publish(world)
-    story = actions.draft_work(kind=Story, jurisdiction=world.jurisdiction, values={}, origin=first, **world.by)
+    story = actions.WORKFLOW.draft(kind=Story, jurisdiction=world.jurisdiction, values={}, origin=first, **world.by)
     assert "Se publicará con licencia CC BY 4.0" in read(story, who=world.coordination).text
-    actions.publish_work(work=story, **world.by)
+    actions.WORKFLOW.publish(item=story, **world.by)
     monkeypatch.setattr("tequio.lab.stories.exports.fill_template", lambda _template, paper: json.dumps(paper).encode())
 
     for said in (read(story, tail).text for tail in ("", "historia.html", "historia.pdf")):
@@ -241,7 +243,7 @@ def test_each_round_of_its_review_is_a_new_sending(world: Any) -> None:
     story, staff = publish(world, "Uno."), browse(world.coordination)
     staff.defaults["HTTP_SEC_FETCH_MODE"] = "navigate"
     for text in ("Dos.", "Tres."):
-        actions.change_work(work=story, values={"text": text}, reason="Un error", actor=world.citizen, at=world.at)
+        actions.WORKFLOW.change(item=story, values={"text": text}, reason="Un error", actor=world.citizen, at=world.at)
         (form,) = html.fromstring(staff.get(story.get_absolute_url()).text).xpath("//form[@class='buttons']")
         staff.post(form.action, dict(form.form_values(), step="publish"), follow=True)
 

@@ -40,9 +40,11 @@ def press(who: Any, work: Work, step: str) -> str:
     """Press a button that its page offers, and return the next page."""
     client = browse(who)
     shown = client.get(work.get_absolute_url())
-    assert f'value="{step}"' in shown.text
+    is_first = step == "publish" and not shown.context["work"].is_public
+    url = work.get_step_url("publish") if is_first else work.address("move_work")
+    assert (url if is_first else f'value="{step}"') in shown.text
     sent = {"step": step, "revision": shown.context["work"].revision}
-    return client.post(work.address("move_work"), sent, follow=True).text
+    return client.post(url, sent, follow=True).text
 
 
 def read_files(work: Work) -> str:
@@ -70,7 +72,7 @@ def test_a_draft_is_sent_returned_and_published(world: Any, at: datetime) -> Non
     assert reviewer.get(draft.get_absolute_url()).status_code == 404
     for who in (world.author, world.reviewer):
         with pytest.raises(Denied):
-            actions.publish_work(work=draft, **who)
+            actions.WORKFLOW.publish(item=draft, **who)
 
     press(world.citizen, draft, "send")
     assert any(OWN in one for one in read_mail(world.coordination))
@@ -92,7 +94,7 @@ def test_a_draft_is_sent_returned_and_published(world: Any, at: datetime) -> Non
 
 def test_only_what_was_read_is_published(world: Any, at: datetime) -> None:
     read = actions.send_work(work=worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE), **world.author)
-    actions.change_work(work=read, values={"summary": "Compre aquí."}, **world.author)
+    actions.WORKFLOW.change(item=read, values={"summary": "Compre aquí."}, **world.author)
 
     browse(world.coordination).post(read.address("move_work"), {"step": "publish", "revision": read.revision})
 
@@ -106,9 +108,9 @@ def test_a_correction_waits_whole_for_its_review(world: Any, work: Any, at: date
     typed = {"title": "Zarzamora uno", "credit": "Zarzamora dos", "reason": "Zarzamora tres", "sources": [version.urn]}
     browse(world.citizen).post(work.address("change_work"), INITIATIVE | typed | {"revision": work.revision})
     assert f"<del>{work.title}</del>" in browse(world.coordination).get(work.get_absolute_url()).text
-    actions.change_work(work=work, values={"licence": "MIT", "credit": "Otro"}, reason="Faltaba.", **world.reviewer)
+    actions.WORKFLOW.change(item=work, values={"licence": "MIT", "credit": "Otro"}, reason="Faltaba.", **world.reviewer)
     actions.return_work(work=work, reason="Zarzamora cuatro", **world.reviewer)
-    assert actions.publish_work(work=work, **world.reviewer).credit == NAME
+    assert actions.WORKFLOW.publish(item=work, **world.reviewer).credit == NAME
 
     assert "Zarzamora" not in read_public(work) + browse(world.liaison).get(work.get_absolute_url()).text
     assert queries.cite_dataset(version.dataset) == []
@@ -128,7 +130,7 @@ def test_a_correction_waits_whole_for_its_review(world: Any, work: Any, at: date
 
 
 def test_a_correction_can_be_dropped(world: Any, work: Any) -> None:
-    actions.change_work(work=work, values={"title": "Zarzamora"}, reason="Errata.", **world.author)
+    actions.WORKFLOW.change(item=work, values={"title": "Zarzamora"}, reason="Errata.", **world.author)
 
     assert "Zarzamora" not in press(world.citizen, work, "recall")
     assert not queries.waiting_works(world.jurisdiction)
@@ -159,7 +161,7 @@ def test_an_erasure_is_repeated_after_a_restore(work: Any, at: datetime, fact: s
 @pytest.mark.postgres
 def test_a_deleted_account_leaves_only_what_is_public_and_no_name(world: Any, work: Any, at: datetime) -> None:
     worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
-    actions.change_work(work=work, values={"title": "Zarzamora"}, reason="Errata.", **world.author)
+    actions.WORKFLOW.change(item=work, values={"title": "Zarzamora"}, reason="Errata.", **world.author)
     assert NAME in str(account_data(world.citizen.user))
 
     delete_account(user=world.citizen.user, **world.author)
@@ -172,13 +174,13 @@ def test_a_deleted_account_leaves_only_what_is_public_and_no_name(world: Any, wo
 def test_its_author_withdraws_it_and_adds_no_words(world: Any, work: Any) -> None:
     assert work.summary in read_public(work)
 
-    actions.withdraw_work(work=work, reason="Compre aquí", **world.author)
+    actions.WORKFLOW.withdraw(item=work, reason="Compre aquí", **world.author)
 
     left = read_public(work)
     assert "Así lo decidieron" in left
     assert [one for one in (work.summary, NAME, "Compre aquí") if one in left] == []
     with pytest.raises(Denied):
-        actions.publish_work(work=work, **world.reviewer)
+        actions.WORKFLOW.publish(item=work, **world.reviewer)
 
 
 @pytest.mark.slow
@@ -193,7 +195,7 @@ def test_a_fork_is_private_and_says_where_it_comes_from(world: Any, work: Any, m
     assert (fork.summary, fork.credit, fork.author) == (work.summary, "", world.liaison.user)
     assert f'Deriva de <a href="{work.get_absolute_url()}"' in other.get(fork.get_absolute_url()).text
     assert fork.public_id not in read_public(work)
-    assert other.post(fork.address("withdraw_work"))["Location"] == OWN
+    assert other.post(fork.address("delete_work"))["Location"] == OWN
     assert Work.objects.count() == 1
 
 
@@ -206,7 +208,7 @@ def test_nobody_writes_for_another_team(world: Any, at: datetime, monkeypatch: A
     with pytest.raises(Denied):
         worlds.draft(world, at, Initiative, world.liaison, **INITIATIVE, licence=ours.licence)
     with pytest.raises(Denied):
-        actions.change_work(work=ours, values={"licence": world.liaison.user.email}, reason="Suyo.", **world.author)
+        actions.WORKFLOW.change(item=ours, values={"licence": world.liaison.user.email}, reason="Suyo.", **world.author)
 
 
 @pytest.mark.slow

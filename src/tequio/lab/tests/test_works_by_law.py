@@ -64,9 +64,9 @@ def quote_leak(world: Any, at: datetime) -> list[Any]:
     linked = worlds.publish(world, at, Initiative, **INITIATIVE, link=f"https://nl.example{asked}")
     world.other = worlds.publish(world, at, Chart, author, title="Otra", version=mended, wish="agrupar=sector")
     for work, values in ((story, {"text": f"Ojo. {story.text}"}), (world.other, told)):
-        actions.change_work(work=work, values=values, reason="Mejor.", actor=author, at=at)
+        actions.WORKFLOW.change(item=work, values=values, reason="Mejor.", actor=author, at=at)
     worlds.draft(world, at, Chart, author, **told, wish=WISH)
-    actions.withdraw_work(work=worlds.publish(world, at, Chart, **told), reason="Repetida.", **world.by)
+    actions.WORKFLOW.withdraw(item=worlds.publish(world, at, Chart, **told), reason="Repetida.", **world.by)
     return [chart, question, drawn, story, linked]
 
 
@@ -143,8 +143,8 @@ def test_an_electoral_period_holds_a_call_and_nothing_that_inhabitants_made(worl
     assert worlds.publish(world, at, Initiative, world.citizen, **INITIATIVE).stands
 
     assert electoral.sign(world, call.urn, at)
-    assert actions.publish_work(work=call, **world.by).stands
+    assert actions.WORKFLOW.publish(item=call, **world.by).stands
     for work in (call, programme):
         with pytest.raises(Held):
-            actions.change_work(work=work, values={"summary": "El mejor gobierno."}, reason="Faltaba.", **world.by)
-    assert not actions.withdraw_work(work=call, reason="Se pospone.", **world.by).stands
+            actions.WORKFLOW.change(item=work, values={"summary": "El mejor gobierno."}, reason="Faltaba.", **world.by)
+    assert not actions.WORKFLOW.withdraw(item=call, reason="Se pospone.", **world.by).stands

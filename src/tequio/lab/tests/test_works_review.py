@@ -51,14 +51,14 @@ def test_a_draft_is_seen_by_the_coordination_only_while_it_waits(world, at):
         [],
     )
     for action, by in (
-        (actions.publish_work, world.own),
-        (actions.publish_work, world.by),
-        (actions.recall_work, world.own),
-        (actions.withdraw_work, world.own),
-        (actions.delete_work, world.by),
+        (partial(actions.WORKFLOW.publish, item=work), world.own),
+        (partial(actions.WORKFLOW.publish, item=work), world.by),
+        (partial(actions.recall_work, work=work), world.own),
+        (partial(actions.WORKFLOW.withdraw, item=work), world.own),
+        (partial(actions.WORKFLOW.delete, item=work), world.by),
     ):
         with pytest.raises(Denied):
-            action(work=work, **by)
+            action(**by)
     for when in (at, at + DAY):
         manage(world, actions.send_work, work=work, actor=world.citizen, at=when)
     assert (readers(), read_columns(work, "sent_at sender"), len(traces(work, "lab.work-sent"))) == (
@@ -81,7 +81,7 @@ def test_a_draft_is_seen_by_the_coordination_only_while_it_waits(world, at):
     assert (readers(), read_columns(work, "objection")) == ([world.citizen], "Falta.")
     assert actions.send_work(work=work, **world.own).objection == ""
     actions.recall_work(work=work, **world.own)
-    actions.delete_work(work=work, **world.own)
+    actions.WORKFLOW.delete(item=work, **world.own)
     assert [len(traces(work, f"lab.work-{one}")) for one in ("drafted", "returned", "recalled", "deleted")] == [1] * 4
 
 
@@ -89,7 +89,7 @@ def test_a_draft_from_which_another_work_comes_is_not_deleted(world, at):
     work = worlds.draft(world, at, Initiative, world.citizen, **INITIATIVE)
     place_work(world, Initiative, title="Pozos", origin=work)
     with refused("“Pozos” belongs to it"):
-        actions.delete_work(work=work, **world.own)
+        actions.WORKFLOW.delete(item=work, **world.own)
     assert not traces(work, "lab.work-deleted")
 
 
@@ -99,7 +99,7 @@ def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
     assert facts("lab.work-published")[-1] == {"text": work.write_text()[1]}
     assert queries.cite_work(work).startswith("Ana. (2023). Alerta de fugas [")
     assert actions.send_work(work=work, **world.own).sent_at is None
-    propose = partial(actions.change_work, work=work, reason="Errata.", **world.own)
+    propose = partial(actions.WORKFLOW.change, item=work, reason="Errata.", **world.own)
     manage(world, propose, values={"title": "Otra"}, **world.own)
     assert propose(values={"title": work.title}).proposal == {}
     propose(values={"outcome": "Uno\nTres"})
@@ -113,12 +113,12 @@ def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
         assert (shown["work"].credit, bool(shown["may_change"])) == (credit, credit == "Eva")
     assert propose(values={"licence": "MIT", "credit": "Otro"}, **world.by).credit == "Ana."
     actions.return_work(work=work, reason="Falta.", **world.by)
-    assert policies.can_recall_work(world.citizen, actions.publish_work(work=work, **world.by))
+    assert policies.can_recall_work(world.citizen, actions.WORKFLOW.publish(item=work, **world.by))
     assert actions.send_work(work=work, **world.own).sent_at == at
     with refused("Somebody else saved"):
         propose(values={"title": "Otra"}, revision=proposed.revision)
     for _twice in range(2):
-        work = manage(world, actions.publish_work, work=work, at=at + DAY)
+        work = manage(world, actions.WORKFLOW.publish, item=work, at=at + DAY)
     assert read_columns(work, "credit outcome licence reason published_at sent_at proposal") == (
         "Eva",
         "Uno\nTres",
@@ -131,14 +131,17 @@ def test_a_correction_gathers_its_changes_and_is_published_whole(world, at):
     assert facts("lab.work-corrected")[1:] == [{"text": work.write_text()[1], "why": hash_text("Errata.")}]
     propose(values={"title": "Otra"})
     with denied("It cannot be deleted: it has been public"):
-        actions.delete_work(work=work, **world.own)
-    manage(world, actions.withdraw_work, work=work, reason="Sobra.")
+        actions.WORKFLOW.delete(item=work, **world.own)
+    manage(world, actions.WORKFLOW.withdraw, item=work, reason="Sobra.")
     assert (read_columns(work, "reason credit sent_at proposal"), facts("lab.work-withdrawn")) == (
         ("Sobra.", "", None, {}),
         [{"why": hash_text("Sobra.")}],
     )
+    actions.WORKFLOW.withdraw(item=work, **world.own)
+    assert (read_columns(work, "reason"), len(facts("lab.work-withdrawn"))) == ("Sobra.", 1)
     with denied("was withdrawn"):
-        actions.withdraw_work(work=work, **world.own)
+        actions.WORKFLOW.restore(item=work, reason="Vuelve.", **world.by)
+    assert {str(one) for one in traces(work, "lab.work-drafted")} <= {"{}"}
 
 
 def test_a_credit_goes_at_once_from_a_work_and_from_its_correction(world, at):
@@ -169,7 +172,7 @@ def test_a_credit_goes_at_once_from_a_work_and_from_its_correction(world, at):
 def test_drafts_are_few_and_only_what_stands_is_forked_and_counted(world, at, monkeypatch):
     monkeypatch.setattr(actions, "MOST_DRAFTS", 1)
     first, place = place_work(world, Map, summary="Pozos", credit="Ana"), world.jurisdiction
-    fork = partial(actions.draft_work, kind=Map, jurisdiction=place, values={"title": "Mío"}, origin=first)
+    fork = partial(actions.WORKFLOW.draft, kind=Map, jurisdiction=place, values={"title": "Mío"}, origin=first)
     made = [fork(**by) for by in (world.by, world.by, world.own)]
     assert read_columns(made[2], "title summary credit origin") == ("Mío", "Pozos", "", first.pk)
     assert made[2].public_data["origin"] == first.urn

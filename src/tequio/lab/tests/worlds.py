@@ -46,7 +46,7 @@ def publish_data(world: SimpleNamespace, at: datetime, text: str = REPORTS, **mo
 
 def draft(world: SimpleNamespace, at: datetime, kind: type[Work], by: Any = None, **values: Any) -> Any:
     """Write down a work, as the coordination or as somebody else."""
-    return actions.draft_work(
+    return actions.WORKFLOW.draft(
         kind=kind, jurisdiction=world.jurisdiction, values=values, actor=by or world.coordination, at=at
     )
 
@@ -56,7 +56,7 @@ def publish(world: SimpleNamespace, at: datetime, kind: type[Work], by: Any = No
     work = draft(world, at, kind, by, **values)
     if by:
         actions.send_work(work=work, actor=by, at=at)
-    return actions.publish_work(work=work, actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=work, actor=world.coordination, at=at)
 
 
 def browse(who: Any = None) -> Client:
