@@ -94,10 +94,12 @@ def test_a_draft_is_private_until_it_is_published_once(standing: SimpleNamespace
     with denied(""):
         flow.publish(item=keeper.item, actor=standing.foreign, at=AT)
 
-    assert keeper.browser.get(keeper.item.get_step_url("publish")).status_code == 200
+    asked = keeper.browser.get(keeper.item.get_step_url("publish"))
+    assert asked.status_code == 200
+    seen = {one.name: one.value() for one in asked.context["form"].hidden_fields()}
     assert keeper.list_facts(flow) == []
     for _twice in range(2):
-        assert keeper.post("publish", revision=keeper.item.revision).status_code == 200
+        assert keeper.post("publish", **seen | {"revision": keeper.item.revision}).status_code == 200
 
     assert [name for name, _why in keeper.list_facts(flow)] == [flow.published.name]
     assert Client().get(url, follow=True).status_code == 200

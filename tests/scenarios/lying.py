@@ -89,7 +89,7 @@ def _issue_reports(world: SimpleNamespace, at: datetime) -> None:
     for one in begun:
         issuing.renew_report(report=one, **by)
         reports.publish(world, one, at)
-    world.reports_withdrawn = [issuing.withdraw_report(report=one, reason="Se repetía.", **by) for one in begun]
+    world.reports_withdrawn = [issuing.WORKFLOW.withdraw(item=one, reason="Se repetía.", **by) for one in begun]
 
 
 def _consult(world: SimpleNamespace, at: datetime) -> None:

@@ -11,13 +11,10 @@ from django.urls import reverse
 
 from tequio.diagnostics.models import Diagnosis
 from tequio.files.vocab import CREDIT_LENGTH, Licence
-from tequio.kit import ids
 from tequio.kit.days import write_digits
 from tequio.kit.route import make_slug
-from tequio.people.models import Institution, Jurisdiction
-from tequio.people.vocab import Publicity
+from tequio.people.models import Institution, Publishable
 from tequio.plans.models import ActionPlan, Commitment, Milestone
-from tequio.record import queries as record
 from tequio.reports.vocab import KINDS, LONGEST_LINE, Kind
 from tequio.training.models import Workshop
 from tequio.web.ways import Link
@@ -41,11 +38,12 @@ class Details(models.Model):
         return self.title
 
 
-class Report(Details):
+class Report(Details, Publishable):
     """A report (R175 to R179, R193). Its details are its newest version's; before there is one, its draft's."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
-    jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="+")
+    ROUTE = "reports:{}"
+
+    revision = 0  # no column: its draft counts the changes
     kind = models.CharField(max_length=40)
     language = models.CharField(max_length=20)
     # Whose offices write it, besides the coordination.
@@ -59,11 +57,8 @@ class Report(Details):
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, **_OPTIONAL)
     first_on = models.DateField(null=True, blank=True)
     last_on = models.DateField(null=True, blank=True)
-    state = models.CharField(max_length=10, choices=Publicity.choices, default=Publicity.DRAFT)
     version = models.PositiveSmallIntegerField(default=0)
     issued_on = models.DateField(null=True, blank=True)
-    # Why it was withdrawn, or why its newest version came: public.
-    reason = models.TextField(blank=True)
 
     class Meta:
         ordering = ["-pk"]
@@ -78,24 +73,11 @@ class Report(Details):
     @property
     def edit_link(self) -> Link:
         """The page where it is changed; its own once it was withdrawn."""
-        return Link(self.title, self.get_absolute_url() if self.state == Publicity.WITHDRAWN else self.draft_url)
+        return Link(self.title, self.get_absolute_url() if self.is_withdrawn else self.draft_url)
 
     @property
     def slug(self) -> str:
         return make_slug(self.title) or "informe"
-
-    @property
-    def urn(self) -> str:
-        return record.urn("report", self.public_id)
-
-    @property
-    def envelope(self) -> dict[str, Any]:
-        """How its events name it."""
-        return {"tenant": self.jurisdiction.urn, "subject": self.urn}
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != Publicity.DRAFT
 
     @property
     def period(self) -> str:

@@ -11,7 +11,6 @@ from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
-from tequio.people.vocab import Publicity
 from tequio.plans.models import Milestone
 from tequio.reports.models import Report
 from tequio.reports.vocab import Kind
@@ -60,25 +59,9 @@ def is_writer(actor: Actor, report: Report) -> Decision:
 
 def can_write_report(actor: Actor, report: Report) -> Decision:
     """Change its draft and publish it, unless it was withdrawn."""
-    if report.state == Publicity.WITHDRAWN:
-        return no(_("This was withdrawn: write it again."))
-    return is_writer(actor, report)
+    return report.is_changeable and is_writer(actor, report)
 
 
 def can_collect_data(actor: Actor, report: Report) -> Decision:
     """Update its data: whoever writes it, or the worker for them."""
-    return YES if actor == SYSTEM and report.state != Publicity.WITHDRAWN else can_write_report(actor, report)
-
-
-def can_delete_report(actor: Actor, report: Report) -> Decision:
-    """Delete one that was never public."""
-    if report.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return is_writer(actor, report)
-
-
-def can_withdraw_report(actor: Actor, report: Report) -> Decision:
-    """Take a public one back."""
-    if not report.is_public:
-        return no(_("It is a draft: delete it instead."))
-    return can_write_report(actor, report)
+    return YES if actor == SYSTEM and not report.is_withdrawn else can_write_report(actor, report)

@@ -1,19 +1,18 @@
 """Every change of reports."""
 
 from tequio.reports.actions.beginning import arrange_chapters, begin_report, describe_report
-from tequio.reports.actions.issuing import delete_report, publish_report, withdraw_report
+from tequio.reports.actions.issuing import WORKFLOW, publish_report
 from tequio.reports.actions.writing import ask_for_data, note_progress, renew_report, take_passages, write_passage
 
 __all__ = [
+    "WORKFLOW",
     "arrange_chapters",
     "ask_for_data",
     "begin_report",
-    "delete_report",
     "describe_report",
     "note_progress",
     "publish_report",
     "renew_report",
     "take_passages",
-    "withdraw_report",
     "write_passage",
 ]

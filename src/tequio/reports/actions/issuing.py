@@ -2,18 +2,22 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date, datetime
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.versions import read_ahead
+from tequio.people.actions import Workflow
 from tequio.people.vocab import Publicity
-from tequio.record.actions import audit, record
+from tequio.record.actions import record
 from tequio.reports import events, policies
 from tequio.reports.actions._locking import lock_report, show_details
 from tequio.reports.models import Draft, Edition, Report
@@ -54,33 +58,39 @@ def publish_report(*, report: Report, reason: str = "", seen: str = "", actor: A
     return report
 
 
-@transaction.atomic
-def withdraw_report(*, report: Report, reason: str, actor: Actor, at: datetime) -> Report:
-    """Erase every version of a report, and its draft: its title stays, with the reason. Again changes nothing."""
-    report = lock_report(report)
-    require(policies.is_writer(actor, report))
-    if report.state == Publicity.WITHDRAWN:
-        return report
-    require(policies.can_withdraw_report(actor, report))
-    report.state, report.reason = Publicity.WITHDRAWN, take_reason(reason)
-    report.save()
-    Edition.objects.filter(report=report).delete()
-    Draft.objects.filter(report=report).delete()
-    above, title, why = report.commitment or report.plan, hash_text(report.title), hash_text(report.reason)
-    under = above.urn if above else ""
-    fact = events.ReportWithdrawn(**report.envelope, number=report.version, under=under, title=title, why=why)
-    record(fact, actor=actor, at=at)
-    return report
+class ReportWorkflow(Workflow[Report]):
+    """How a report ends. It is begun and written by its own actions, and each publication is a numbered version."""
+
+    model = Report
+    drafted, deleted = events.ReportDrafted, events.ReportDeleted
+    published, withdrawn = events.ReportPublished, events.ReportWithdrawn
+    erases = True
+
+    def can_keep(self, actor: Actor, item: Report) -> Decision:
+        return policies.is_writer(actor, item)
+
+    def publish(self, *, item: Report, revision: int | None = None, actor: Actor, at: datetime) -> Report:
+        return publish_report(report=item, actor=actor, at=at)
+
+    def describe_facts(self, item: Report) -> dict[str, Any]:
+        above = item.commitment or item.plan
+        return {"number": item.version, "under": above.urn if above else "", "title": hash_text(item.title)}
+
+    def list_warnings(self, item: Report, step: str) -> Iterable[Any]:
+        if step == "withdraw":
+            n = item.editions.count()
+            yield ngettext(
+                "Its version and its draft are erased. The title stays.",
+                "Its %(n)s versions and its draft are erased. The title stays.",
+                n,
+            ) % {"n": n}
+
+    def prepare(self, item: Report, step: str, actor: Actor, at: datetime) -> None:
+        Edition.objects.filter(report=item).delete()
+        Draft.objects.filter(report=item).delete()
 
 
-@transaction.atomic
-def delete_report(*, report: Report, actor: Actor, at: datetime) -> None:
-    """Delete a report that was never public."""
-    report = lock_report(report)
-    require(policies.can_delete_report(actor, report))
-    trace = events.ReportDeleted(**report.envelope, before={"title": report.title})
-    report.delete()
-    audit(trace, actor=actor, at=at)
+WORKFLOW = ReportWorkflow()
 
 
 def _is_ready(report: int, seen: str, at: datetime) -> bool:

@@ -11,9 +11,9 @@ from tequio.reports.tests import standing_partnership, standing_proofs, standing
 
 def build(world: SimpleNamespace, at: datetime) -> None:
     """Add a report in draft and a published one, and something of each subject."""
-    world.report_draft = worlds.write(world, worlds.begin(world, at), at, presentation="Así empezó.")
     told = worlds.write(world, worlds.begin(world, at), at, presentation="Así fue.\n- Con datos\n- Con la gente")
     world.final_report = worlds.publish(world, told, at)
     world.report_figures = mark_figures(world.final_report.draft)
     for subject in (standing_partnership, standing_proofs, standing_yearbook):
         subject.build(world, at)
+    world.report_draft = worlds.write(world, worlds.begin(world, at), at, presentation="Así empezó.")

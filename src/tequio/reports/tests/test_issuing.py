@@ -119,7 +119,7 @@ def test_holds_nothing_that_the_site_tells_otherwise_by_then(
 
 @pytest.mark.postgres
 def test_is_withdrawn_whole(small: SimpleNamespace, report: Report, client: Client, at: datetime) -> None:
-    actions.withdraw_report(report=report, reason="Nombraba a una persona.", actor=small.coordination, at=at)
+    actions.WORKFLOW.withdraw(item=report, reason="Nombraba a una persona.", actor=small.coordination, at=at)
 
     shown = client.get(report.get_absolute_url()).text
     assert ("Nombraba a una persona." in shown, "Así fue" in shown) == (True, False)

@@ -49,9 +49,10 @@ def test_its_chapters_are_few_have_headings_and_are_not_all_hidden(draft):
 
 
 def test_a_draft_is_not_withdrawn_but_deleted_and_then_is_gone(draft):
+    by = {"item": draft["report"], "actor": draft["actor"], "at": draft["at"]}
     with denied("delete it instead"):
-        actions.withdraw_report(reason="Sobra.", **draft)
-    actions.delete_report(**draft)
+        actions.WORKFLOW.withdraw(reason="Sobra.", **by)
+    actions.WORKFLOW.delete(**by)
     with refused("removed it meanwhile"):
         actions.publish_report(**draft)
 

@@ -44,7 +44,7 @@ def reword(report: Report, number: int) -> None:
 
 
 def withdraw(small: SimpleNamespace, report: Report, at: datetime) -> Report:
-    return actions.withdraw_report(report=report, reason="Se repetía.", actor=small.coordination, at=at)
+    return actions.WORKFLOW.withdraw(item=report, reason="Se repetía.", actor=small.coordination, at=at)
 
 
 def list_items(client: Client, name: str, *fields: str) -> list[tuple[object, ...]]:

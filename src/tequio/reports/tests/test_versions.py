@@ -110,10 +110,10 @@ def test_is_found_while_it_and_its_plan_are_public(small: SimpleNamespace, by: A
         last_fact(other)[1]["under"],
     ) == (1, [report.urn], small.plan.urn)
     assert not any(
-        (queries.reports_for(small.coordination, elsewhere()), policies.can_delete_report(small.coordination, other))
+        (queries.reports_for(small.coordination, elsewhere()), actions.WORKFLOW.can_delete(small.coordination, other))
     )
     for _twice in range(2):
-        gone = actions.withdraw_report(reason="Sobra.", **by)
+        gone = actions.WORKFLOW.withdraw(item=report, reason="Sobra.", actor=small.coordination, at=at)
     assert (seen(), Edition.objects.get().report, Draft.objects.get().report) == ([0, 0, 1, 1], other, other)
     assert last_fact(report)[1] == {
         "number": 1,
@@ -129,9 +129,7 @@ def test_is_found_while_it_and_its_plan_are_public(small: SimpleNamespace, by: A
 def test_is_changed_by_its_writers_alone(small: SimpleNamespace, by: Any, at: datetime) -> None:
     for act in (
         actions.publish_report,
-        actions.delete_report,
         actions.renew_report,
-        partial(actions.withdraw_report, reason="No."),
         partial(actions.describe_report, details={}),
         partial(actions.arrange_chapters, chapters=[]),
         partial(actions.write_passage, key="opening", text=""),
@@ -139,6 +137,11 @@ def test_is_changed_by_its_writers_alone(small: SimpleNamespace, by: Any, at: da
     ):
         with denied("Only the coordination"):
             act(**by | {"actor": small.liaison})
+    with denied("Only the coordination"):
+        actions.WORKFLOW.delete(item=by["report"], actor=small.liaison, at=at)
+    actions.publish_report(**by)
+    with denied("Only the coordination"):
+        actions.WORKFLOW.withdraw(item=by["report"], reason="No.", actor=small.liaison, at=at)
     place, leaf = small.jurisdiction, planned.milestone(small.lab, "Reglas")
     begin = partial(
         worlds.begin,

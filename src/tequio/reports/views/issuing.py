@@ -10,17 +10,20 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
-from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.reports import actions, forms, policies
+from tequio.reports import actions, forms
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Report
+from tequio.reports.queries.documents import is_news
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.views.finding import back_to_draft, find_own_report, find_report
 from tequio.tracking.actions import submit_evidence
-from tequio.web.forms import WithdrawalForm, posted
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.forms import posted
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
+
+PAGES = WorkflowPages(actions.WORKFLOW, find_report, lambda request, **_keys: REPORTS.link(request).url)
 
 
 @login_required
@@ -36,6 +39,8 @@ def publish_report(request: Request, public_id: str) -> HttpResponse:
             messages.success(request, _("Version %(n)s is public now.") % {"n": saved.version})
         return redirect(saved)
 
+    if request.method == "POST" and not is_news(report.draft, find_edition(report)):  # a second click has no reason
+        return confirm_version(report)
     return answer_form(
         request,
         forms.PublishForm(posted(request), report=report, seen=request.GET.get("visto", "")),
@@ -46,35 +51,6 @@ def publish_report(request: Request, public_id: str) -> HttpResponse:
         back=back_to_draft(report),
         then=confirm_version,
     )
-
-
-@login_required
-def withdraw_report(request: Request, public_id: str) -> HttpResponse:
-    """Take a report back."""
-    report = find_report(request, public_id)
-    require(policies.can_withdraw_report(request.actor, report))
-    title = _("Withdraw the report")
-    return answer_form(
-        request,
-        WithdrawalForm(posted(request)),
-        partial(actions.withdraw_report, report=report),
-        title=title,
-        lede=report,
-        warnings=[Link(_("Every version and the draft are erased, and do not come back. The title stays."), "")],
-        button=title,
-        is_danger=True,
-        back=Link(report, report.get_absolute_url()),
-        done=_("The report was withdrawn, and its page says why."),
-    )
-
-
-@login_required
-def delete_report(request: Request, public_id: str) -> HttpResponse:
-    """Delete a report that was never public, after asking."""
-    report = find_report(request, public_id)
-    require(policies.can_delete_report(request.actor, report))
-    delete = partial(actions.delete_report, report=report)
-    return ask_to_delete(request, delete, name=report, back=back_to_draft(report), then=REPORTS.link(request).url)
 
 
 @login_required
