@@ -25,6 +25,7 @@ from tequio.kit.actor import SYSTEM
 from tequio.people import actions as people
 from tequio.plans import actions as drafting
 from tequio.plans.tests import worlds as plans
+from tequio.practices.bank import actions as bank
 from tequio.questionnaires import actions as asking
 from tequio.questionnaires.keeping import actions as keeping
 from tequio.questionnaires.models import Response
@@ -36,6 +37,8 @@ from tequio.tracking import actions as following
 from tequio.tracking import queries
 from tequio.tracking.formats import actions as formats
 from tequio.tracking.tests import worlds
+from tequio.training.actions import CYCLE_WORKFLOW
+from tequio.training.tests import worlds as training
 from tests.contracts import world as everything
 
 
@@ -50,6 +53,7 @@ def build(at: datetime) -> SimpleNamespace:
     shelves.take_back(world, at)
     _open_data(world, at)
     _issue_reports(world, at)
+    _take_back(world, at)
     age_copies(world, at)
     by = {"actor": world.coordination, "at": at}
     world.unused = people.add_institution(
@@ -73,6 +77,14 @@ def _open_data(world: SimpleNamespace, at: datetime) -> None:
     world.need_withdrawn = inventory.WORKFLOW.withdraw(
         item=world.repository_need, reason="Ya hay sala.", actor=world.coordination, at=at
     )
+
+
+def _take_back(world: SimpleNamespace, at: datetime) -> None:
+    """Withdraw a cycle; and another, with its workshop, and a practice, with its copy, which come back."""
+    by: dict[str, Any] = {"reason": "Fue un error.", "actor": world.coordination, "at": at}
+    CYCLE_WORKFLOW.withdraw(item=training.cycle(world, at, title="Ciclo repetido"), **by)
+    for flow, item in ((CYCLE_WORKFLOW, world.cycle), (bank.WORKFLOW, world.banked)):
+        flow.restore(item=flow.withdraw(item=item, **by), **by)
 
 
 def _issue_reports(world: SimpleNamespace, at: datetime) -> None:
