@@ -84,6 +84,7 @@ class PactForm(ValuesForm):
         widget=_DAY,
         required=False,
     )
+    presented_on.is_needed = True  # type: ignore[attr-defined]
     meeting: forms.Field = forms.ModelChoiceField(
         None,
         label=_("Or the event at which it was presented"),

@@ -109,7 +109,7 @@ class ApplicationForm(RefusableForm):
                 (ANOTHER, _("Another one: begin a new application")),
             ],
             widget=forms.RadioSelect,
-            error_messages={"required": _("Nothing is saved yet. Choose one, and save again.")},
+            error_messages={"required": _("Choose one, and save again.")},
         )
         self.order_fields(["continues"])
 
@@ -139,6 +139,7 @@ class AttachmentForm(RefusableForm):
     url = forms.URLField(
         label=_("Or a link"), help_text=_("For videos, recordings and portals."), assume_scheme="https", required=False
     )
+    upload.is_needed = url.is_needed = True  # type: ignore[attr-defined]
     has_consent = forms.BooleanField(
         label=_("Nobody appears in it, or those who do agreed that the jury sees it; for minors, their guardians")
     )

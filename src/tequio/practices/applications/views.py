@@ -24,7 +24,7 @@ from tequio.practices.applications.lists import RECEIVED
 from tequio.practices.applications.models import Application
 from tequio.practices.applications.vocab import SENT
 from tequio.practices.models import Call
-from tequio.practices.policies import can_run_call
+from tequio.practices.policies import can_run_call, is_receiving
 from tequio.practices.queries import find_call, find_signed_call, hold_to_record
 from tequio.record import queries as record
 from tequio.web.downloads import hand_over
@@ -133,10 +133,12 @@ def withdraw_application(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_withdraw_application(request.actor, found))
     title, withdraw = _("Withdraw the application"), partial(actions.withdraw_application, application=found)
     lede = _("It stops competing. It can be changed and sent again only until %(when)s.") % {"when": found.call.closing}
+    is_final = not is_receiving(found.call, now())
     return answer_form(
         request,
         RefusableForm(posted(request)),
         withdraw,
+        warnings=[Link(_("The call has closed: if you withdraw it, it cannot compete again."), "")] * is_final,
         title=title,
         lede=lede,
         button=title,

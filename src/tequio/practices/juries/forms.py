@@ -129,7 +129,10 @@ class ConflictsForm(RefusableForm):
     conflicts = forms.MultipleChoiceField(
         label=_("I have a conflict with"), required=False, widget=forms.CheckboxSelectMultiple
     )
-    explanation = words_field(_("What the conflict is"), _("Only the jury and the convener read this."))
+    explanation = words_field(
+        _("What the conflict is, if you ticked any"), _("Only the jury and the convener read this.")
+    )
+    explanation.is_needed = True  # type: ignore[attr-defined]
     is_whole = forms.BooleanField(label=_("I declare that I have no other conflict of interest"))
 
     def __init__(self, data: Any, member: Juror, offered: Sequence[Application]) -> None:

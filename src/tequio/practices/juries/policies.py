@@ -43,6 +43,19 @@ def can_add_seat(actor: Actor, jury: Jury) -> Decision:
     return allowed
 
 
+def has_enough_seats(jury: Jury, seats: int) -> Decision:
+    """Tell whether so many seats meet the rules of a jury, and if not, how many would."""
+    least = max(jury.quorum or 1, jury.least_scores)
+    return (
+        YES if seats >= least else no(_("By its rules, this jury needs at least %(least)s members.") % {"least": least})
+    )
+
+
+def can_shrink(jury: Jury) -> Decision:
+    """Tell whether a jury can do with one seat less: a public one keeps to its rules."""
+    return has_enough_seats(jury, len(jury.seats.all()) - 1) if jury.is_public else YES
+
+
 def is_unsealed(seat: JurySeat) -> Decision:
     """Tell whether the first round of a seat is still open, and if not, why."""
     if seat.jury.stage not in BEFORE_REVEAL:

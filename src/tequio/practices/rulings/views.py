@@ -145,6 +145,8 @@ def publish_ruling(request: Request, public_id: str) -> HttpResponse:
     ruling, title = _find_ruling(request, public_id), _("Publish the results")
     require(policies.can_publish_ruling(request.actor, ruling))
     form, warnings = _ask_of_missing(request, ruling, ruling.instrument)
+    told = ruling.document
+    warnings.append(Link(_("Applicants to be told: %(n)s.") % {"n": told["received"] - told["withdrawn"]}, ""))
     return answer_form(
         request,
         form,

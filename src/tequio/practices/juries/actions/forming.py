@@ -19,7 +19,7 @@ from tequio.people.queries import names_person
 from tequio.people.vocab import INVITATION_DAYS
 from tequio.practices.juries import events, policies, queries
 from tequio.practices.juries.models import Juror, Jury, JurySeat
-from tequio.practices.juries.vocab import MOST_SEATS, Amendment, SeatState, Stage
+from tequio.practices.juries.vocab import MOST_SEATS, WAIT_DAYS, Amendment, SeatState, Stage
 from tequio.practices.models import Call
 from tequio.practices.policies import can_run_call
 from tequio.practices.queries import lock_call
@@ -30,7 +30,7 @@ RULES = ("scores_due", "quorum", "least_scores", "outlier_points", "tie_days", "
 
 @transaction.atomic
 def set_jury_rules(*, call: Call, values: Mapping[str, Any], reason: str = "", actor: Actor, at: datetime) -> Jury:
-    """Begin the jury of a call, or change its RULES. Once it has a rubric, its last day may only be put off."""
+    """Begin the jury of a call, or change its RULES. Once it has a rubric only its last day changes, never abruptly."""
     call = lock_call(call)
     found = queries.jury_of(call)
     jury = queries.lock_jury(found) if found else Jury(call=call)
@@ -38,10 +38,14 @@ def set_jury_rules(*, call: Call, values: Mapping[str, Any], reason: str = "", a
     changed = {name: values[name] for name in RULES if name in values and values[name] != getattr(jury, name)}
     if not changed:
         return jury
-    if jury.rubric and (set(changed) != {"scores_due"} or changed["scores_due"] < jury.scores_due):
-        raise Refused(None, _("Once the rubric is approved, only the last day changes, and only to a later one."))
+    if jury.rubric and set(changed) != {"scores_due"}:
+        raise Refused(None, _("Once the rubric is approved, only the last day changes."))
     if "scores_due" in changed and changed["scores_due"] <= jury.place.day_of(max(at, call.closes_at)):
         raise Refused("scores_due", _("Choose a day after today, and after the call closes."))
+    earliest = jury.place.day_of(max(at, call.closes_at)) + timedelta(days=WAIT_DAYS)
+    if jury.rubric and changed["scores_due"] < min(jury.scores_due, earliest):
+        said = _("It can be brought forward only so far that the jury still has %(days)s days to score.")
+        raise Refused("scores_due", said % {"days": WAIT_DAYS})
     for name, value in changed.items():
         setattr(jury, name, value)
     _state_amendment(jury, Amendment.RULES, None, reason, actor, at)
@@ -206,9 +210,8 @@ def _fill_seat(seat: JurySeat, email: str, **words: str) -> None:
 
 
 def _check_size(jury: Jury) -> None:
-    least = max(jury.quorum or 1, jury.least_scores)
-    if JurySeat.objects.filter(jury=jury).count() < least:
-        raise Refused(None, _("By its rules, this jury needs at least %(least)s members.") % {"least": least})
+    if not (enough := policies.has_enough_seats(jury, JurySeat.objects.filter(jury=jury).count())):
+        raise Refused(None, enough.reason)
 
 
 def _state_amendment(jury: Jury, what: str, seat: JurySeat | None, reason: str, actor: Actor, at: datetime) -> None:

@@ -35,7 +35,7 @@ def set_jury_rules(request: Request, public_id: str) -> HttpResponse:
         forms.JuryRulesForm(posted(request), jury),
         partial(actions.set_jury_rules, call=call),
         title=_("Rules of the jury"),
-        lede=_("Once the rubric is approved, only the last day changes, and only to a later one."),
+        lede=_("Once the rubric is approved, only the last day changes."),
         back=jury.link if jury.pk else call.edit_link,
         then=redirect,
     )
@@ -85,7 +85,7 @@ def replace_juror(request: Request, public_id: str, seat_id: str) -> HttpRespons
 def remove_seat(request: Request, public_id: str, seat_id: str) -> HttpResponse:
     """Take an institution out of a jury."""
     seat = _find_jury_seat(request, public_id, seat_id)
-    require(policies.can_remove_seat(request.actor, seat))
+    require(policies.can_remove_seat(request.actor, seat) and policies.can_shrink(seat.jury))
     return answer_form(
         request,
         forms.AmendingForm(posted(request), seat.jury),
@@ -161,7 +161,7 @@ def make_second_call(request: Request, public_id: str) -> HttpResponse:
 def publish_jury(request: Request, public_id: str) -> HttpResponse:
     """Make the list of a jury public."""
     jury = queries.find_jury(request, public_id)
-    require(policies.can_keep_jury(request.actor, jury))
+    require(policies.can_keep_jury(request.actor, jury) and policies.has_enough_seats(jury, len(jury.seats.all())))
     return answer_form(
         request,
         RefusableForm(posted(request)),

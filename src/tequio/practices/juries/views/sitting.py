@@ -111,6 +111,7 @@ def _tell_seats(actor: Actor, jury: Jury) -> dict[str, Any]:
         "seats": seats,
         "convenes": convenes,
         "keeps": keeps,
+        "is_enough": policies.has_enough_seats(jury, len(seats)),
         "second_call": _offer_second_call(actor, jury) if keeps else None,
         "underscored": queries.find_underscored(jury) if keeps and jury.is_public else [],
     }
@@ -131,7 +132,7 @@ def _offer_changes(actor: Actor, seat: JurySeat, *, keeps: bool) -> list[Link]:
     offered = (
         (keeps and seat.member.email, _("Invite again"), "invite"),
         (keeps and policies.is_unsealed(seat), _("Replace its member"), "replace"),
-        (keeps and not seat.jury.rubric, _("Remove from the jury"), "remove"),
+        (keeps and not seat.jury.rubric and policies.can_shrink(seat.jury), _("Remove from the jury"), "remove"),
         (
             policies.can_note_absence(actor, seat, now()) and policies.can_spare_seat(seat),
             _("Note the absence"),

@@ -49,6 +49,7 @@ def show_ballot(request: Request, public_id: str) -> HttpResponse:
         shown=Paginator(tasks, PER_PAGE).get_page(request.GET.get("page")),
         absent=[one for one in jury.seats.all() if one.is_absent],
         may_fill=policies.can_fill_ballot(request.actor, jury),
+        may_seal=not any(one.is_owed for one in tasks) and policies.can_seal_ballot(request.actor, jury),
         may_reveal=policies.can_reveal_ballots(request.actor, jury),
         may_compare=policies.can_see_scores(request.actor, jury),
     )
