@@ -11,6 +11,7 @@ import pytest
 from django.core.cache import cache
 
 from tequio.agreements.pacts import actions as pacts
+from tequio.agreements.tests import test_addenda as addenda
 from tequio.agreements.tests import worlds_pacts
 from tequio.catalogue.inventory import actions as inventory
 from tequio.catalogue.inventory.models import Holding
@@ -33,6 +34,10 @@ from tequio.forum.tests.worlds_floor import agreed, noting, opened
 from tequio.forum.tests.worlds_governance import propose_rules
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
+from tequio.practices.rulings.actions import publish_addendum
+from tequio.practices.rulings.models import Ruling
+from tequio.practices.tests import test_late_conflicts as conflicts
+from tequio.practices.tests.worlds_rulings import ruled
 from tequio.record import keeper
 from tequio.replay.monitor import Asked, watch
 
@@ -114,3 +119,24 @@ def test_accepts_what_left_and_came_back_and_not_without_a_fact(look: Callable[[
 
     Diagnosis.objects.filter(pk=study.pk).update(state="withdrawn")
     assert study.urn in look()
+
+
+def test_accepts_an_addendum_to_a_ruling_and_not_that_it_is_hidden(look: Callable[[], str], at: datetime) -> None:
+    world = conflicts.closed(at)
+    ruled(world, world.call, at)
+    conflicts.excuse(world, at)
+    publish_addendum(ruling=conflicts.amend(world, at), actor=world.coordination, at=at)
+    assert look() == ""
+
+    Ruling.objects.update(addenda=[])
+    assert "addenda" in look()
+
+
+def test_accepts_an_amended_agreement_and_not_another_reason_for_it(look: Callable[[], str], at: datetime) -> None:
+    world = worlds.nuevo_leon(at)
+    worlds_pacts.approve(world, at)
+    addendum = addenda.enact(world, addenda.amend(world, worlds_pacts.enact(world, at), at, title="Otros datos"), at)
+    assert look() == ""
+
+    type(addendum).objects.filter(pk=addendum.pk).update(motive="Otro.")
+    assert addendum.public_id in look()

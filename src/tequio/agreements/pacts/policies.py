@@ -89,18 +89,20 @@ def can_enact_pact(actor: Actor, pact: Pact) -> Decision:
         if pact.is_public:
             return can_recall_pact(actor, pact)
         return no(_("Every party must sign it. If one will not, withdraw it from signature."))
-    if allowed and (before := pact.amends) and (paper := pact.instrument):
+    if allowed and not pact.is_public and (before := pact.amends) and (paper := pact.instrument):
         days = [
             one.signed_on or pact.jurisdiction.day_of(one.settled_at or paper.frozen_at) for one in list_lines(paper)
         ]
-        if before.reason or max(days) > before.ends_on:  # one that ran out since the last signature is still amended
+        # One that ran out since the last signature is still amended.
+        if before.reason or before.state == PactState.SIGNING or max(days) > before.ends_on:
             return no(_("The agreement that it amends is no longer in force: propose a new one instead."))
     return allowed
 
 
 def can_end_pact(actor: Actor, pact: Pact) -> Decision:
     """End one that is in force, or give up one that came back from signature."""
-    if not pact.number or pact.state == PactState.ENDED or (pact.state == PactState.SIGNING and not pact.is_public):
+    is_over = pact.state in (PactState.ENDED, PactState.AMENDED)
+    if not pact.number or is_over or (pact.state == PactState.SIGNING and not pact.is_public):
         return no(_("Only one that is in force, or came back from signature, can be ended."))
     return can_keep_pacts(actor, pact.jurisdiction_id)
 

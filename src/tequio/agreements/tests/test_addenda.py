@@ -3,13 +3,11 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
-from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from django.core import mail
-from django.core.cache import cache
 from django.test import Client
 
 from tequio.agreements.pacts import actions, tasks
@@ -17,15 +15,13 @@ from tequio.agreements.pacts.models import Pact, PactParty
 from tequio.agreements.pacts.queries import owing, reading
 from tequio.agreements.tests import worlds_pacts as worlds
 from tequio.agreements.tests.test_pacts import get, is_cited, judge
-from tequio.config.api import root
+from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing.queries import read_pdf
+from tequio.formalities.tests import worlds_signing
 from tequio.jobs.worker import drain
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Denied, Refused
-from tequio.people.tests import worlds as places
-from tequio.record import keeper
-from tequio.replay.monitor import Asked, watch
 from tequio.replay.papers import read_letters, strip_letters
 
 DAY, MOTIVE = timedelta(days=1), "Cambió el sistema de boletos."
@@ -118,6 +114,7 @@ def test_is_amended_by_the_same_parties_or_their_successors(
         lambda: actions.save_party(pact=draft, values=values, **by),
         lambda: actions.remove_part(part=own, **by),
         lambda: amend(world, pact, at),
+        lambda: actions.give_way(addendum=draft, **by),
     ):
         with pytest.raises(Denied):
             refused()
@@ -160,26 +157,17 @@ def test_reminds_an_ally_of_the_new_day_only(world: SimpleNamespace, at: datetim
     assert sent == [0, 1]
 
 
-@pytest.mark.django_db(transaction=True)
-def test_gives_the_monitor_no_ground_until_its_addendum_is_reworded(
-    live_server: Any, settings: Any, tmp_path: Path, monkeypatch: Any, at: datetime
+def test_stays_amended_while_its_addendum_loses_a_signature_and_gets_it_again(
+    world: SimpleNamespace, at: datetime, by: dict[str, Any], group: Any, dataset: Any
 ) -> None:
-    def look(state: str) -> str:
-        cache.clear()
-        asked = Asked(pages=0, files=100, per_minute=1_000_000, rest=lambda _seconds: None)
-        found = watch(live_server.url, tmp_path / state, asked, edition="", now=clock.now).findings
-        return " ".join(str(one.values) for one in found if one.verdict == "SAYS OTHERWISE")
+    pact = worlds.enact(world, at, group)
+    addendum: Any = enact(world, amend(world, pact, at, title="Otros datos"), at)
+    addendum.promises.update(dataset=dataset)
+    signing.correct_sheet(instrument=addendum.instrument, numbers=[2], reason="No firmó.", **by)
+    worlds_signing.scan(addendum.instrument, world.coordination, at)
 
-    monkeypatch.setattr(root.throttle, "most", 1_000_000)
-    settings.BASE_URL, settings.LOG_ORIGIN = live_server.url, "log.example/bitacora"
-    settings.LOG_ROOT, settings.KEYS_ROOT = tmp_path / "log", tmp_path / "keys"
-    with clock.frozen(at):
-        made = places.nuevo_leon(at)
-        worlds.approve(made, at)
-        addendum = enact(made, amend(made, worlds.enact(made, at), at, title="Datos de los museos"), at)
-        keeper.settle(at=at)
-        assert look("honest") == ""
+    again = reread(actions.enact_pact(pact=addendum, **by))
 
-        Pact.objects.filter(pk=addendum.pk).update(motive="Otro.")
-
-        assert addendum.public_id in look("changed")
+    assert (again.state, again.promises.get().dataset, reread(pact).state) == ("in-force", dataset, "amended")
+    with pytest.raises(Denied):
+        actions.end_pact(pact=pact, reason="Ya no.", **by)

@@ -306,6 +306,11 @@ class Poll:
         made = self.motion.content.get("proposed_on")
         return date.fromisoformat(made) + timedelta(days=WAIT_DAYS) if made else None
 
+    @property
+    def lacks_one(self) -> bool:
+        """Whether one more vote for it decides."""
+        return len(self.ayes) + 1 >= self.majority
+
     def describe_votes(self, on: date) -> dict[str, Any]:
         """Return the motion, with who is for it and who against."""
         sides = {"for": [one.urn for one in self.ayes], "against": [one.urn for one in self.noes]}

@@ -60,8 +60,12 @@ def _has_majority(lines: Sequence[Signatory]) -> bool:
 
 
 def find_signatures_due(act: Instrument) -> date:
-    """Return the last day on which a sheet has to stay open, if it is to count without a majority."""
-    return act.jurisdiction.day_of(act.frozen_at) + timedelta(days=WAIT_DAYS)
+    """Return the last day on which a sheet has to stay open, if it is to count without a majority.
+
+    The days run anew once a correction lets somebody sign whom the sheet had shut out.
+    """
+    since = max([act.frozen_at, *(datetime.fromisoformat(one["at"]) for one in act.corrections)])
+    return act.jurisdiction.day_of(since) + timedelta(days=WAIT_DAYS)
 
 
 def is_enough(act: Instrument) -> bool:

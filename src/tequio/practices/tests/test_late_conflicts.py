@@ -4,16 +4,13 @@ from __future__ import annotations
 
 import json
 from datetime import datetime
-from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from django.core import mail
-from django.core.cache import cache
 from django.test import Client
 
-from tequio.config.api import root
 from tequio.formalities.signing.queries import read_pdf
 from tequio.formalities.tests import worlds_signing
 from tequio.jobs import worker
@@ -31,8 +28,6 @@ from tequio.practices.tests.test_bank import browse, read, read_rows
 from tequio.practices.tests.test_ruling_acts import find_lacking
 from tequio.practices.tests.worlds_rulings import frozen, ruled, sign
 from tequio.practices.tests.worlds_scoring import reread
-from tequio.record import keeper
-from tequio.replay.monitor import Asked, watch
 
 WHY = {"reason": "Asesoró a quien la postuló."}
 pytestmark = [pytest.mark.django_db, pytest.mark.slow]
@@ -209,29 +204,3 @@ def test_after_the_ruling_leaves_ties_to_lots_and_no_place_to_what_has_no_score(
     assert all(one in read(ruling.get_absolute_url()) for one in ("se sorteó", "no le queda ninguna calificación"))
     assert [one["prize"] for one in ruling.results["awards"]] == [1, 2, 3, None, None]
     assert queries.explain_results(ruling, world.applications[5:])[0]["is_unscored"]
-
-
-@pytest.mark.django_db(transaction=True)
-def test_gives_the_monitor_no_ground_until_its_addendum_is_hidden(
-    live_server: Any, settings: Any, tmp_path: Path, monkeypatch: Any, at: datetime
-) -> None:
-    def look(state: str) -> str:
-        cache.clear()
-        asked = Asked(pages=0, files=100, per_minute=1_000_000, rest=lambda _seconds: None)
-        found = watch(live_server.url, tmp_path / state, asked, edition="", now=clock.now).findings
-        return " ".join(str(one.values) for one in found if one.verdict == "SAYS OTHERWISE")
-
-    monkeypatch.setattr(root.throttle, "most", 1_000_000)
-    settings.BASE_URL, settings.LOG_ORIGIN = live_server.url, "log.example/bitacora"
-    settings.LOG_ROOT, settings.KEYS_ROOT = tmp_path / "log", tmp_path / "keys"
-    with clock.frozen(at):
-        world = closed(at)
-        ruled(world, world.call, at)
-        excuse(world, at)
-        actions.publish_addendum(ruling=amend(world, at), actor=world.coordination, at=at)
-        keeper.settle(at=at)
-        assert look("honest") == ""
-
-        Ruling.objects.update(addenda=[])
-
-        assert "addenda" in look("changed")

@@ -127,3 +127,15 @@ def test_a_call_whose_act_nobody_signs_can_be_cancelled_in_the_end(at: datetime,
     signing.void_instrument(instrument=act, reason="Nadie firma.", actor=world.coordination, at=at + days * DAY)
 
     assert bool(can_cancel_call(world.coordination, world.call, at + 99 * DAY)) == ends
+
+
+@pytest.mark.parametrize(("days", "counts"), [(11, False), (22, True)])
+def test_the_days_run_anew_once_a_closed_sheet_is_opened_again(at: datetime, days: int, counts: bool) -> None:
+    world = judged(at)
+    act, by = sign(frozen(world, world.call, at), at, but=[2]).instrument, {**WHY, "actor": world.coordination}
+    signing.note_unsigned(signatory=act.signatories.get(order=2), **by, at=at)
+    signing.correct_sheet(instrument=act, numbers=[2], **by, at=at + 11 * DAY)
+
+    signing.note_unsigned(signatory=act.signatories.get(order=2), **by, at=at + days * DAY)
+
+    assert bool(can_publish_ruling(world.coordination, rulings().get())) == counts

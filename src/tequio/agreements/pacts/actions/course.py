@@ -92,12 +92,13 @@ def enact_pact(*, pact: Pact, actor: Actor, at: datetime) -> Pact:
     if max(days) > pact.ends_on:
         raise Refused(None, _("It was signed after its term ended. Withdraw it from signature and set a new term."))
     pact.instrument = signing.publish_instrument(instrument=paper, actor=actor, at=at)
+    replaces = pact.amends_id and not pact.is_public  # one that lost a signature and has it again did so before
     pact.state, pact.signed_on = PactState.IN_FORCE, max(days)
     pact.save()
-    if pact.amends_id:
+    if replaces:
         _carry_deliveries(pact)
     record(events.PactEnacted(**_cite_pact(pact), sha256=paper.sha256), actor=actor, at=at)
-    if pact.amends_id:
+    if replaces:
         give_way(addendum=pact, actor=actor, at=at)
     return pact
 

@@ -91,7 +91,8 @@ def link_signed_pact(actor: Actor, instrument: Instrument) -> Link | None:
 def tell_stake(instrument: Instrument) -> str | None:
     """Say what a public agreement loses with a signature."""
     said = _("Without one of these signatures, the data agreement is not in force until it has them all again.")
-    return str(said) if _bare_pacts().filter(instrument=instrument, ended_on=None).exists() else None
+    found = _bare_pacts().filter(instrument=instrument, ended_on=None).exclude(state=PactState.AMENDED)
+    return str(said) if found.exists() else None
 
 
 def findable_pacts() -> Source:

@@ -161,7 +161,9 @@ def make_second_call(request: Request, public_id: str) -> HttpResponse:
 def publish_jury(request: Request, public_id: str) -> HttpResponse:
     """Make the list of a jury public."""
     jury = queries.find_jury(request, public_id)
-    require(policies.can_keep_jury(request.actor, jury) and policies.has_enough_seats(jury, len(jury.seats.all())))
+    require(policies.can_keep_jury(request.actor, jury))
+    if request.method == "GET":  # where the seats changed under an open form, it says so itself
+        require(policies.has_enough_seats(jury, len(jury.seats.all())))
     return answer_form(
         request,
         RefusableForm(posted(request)),
