@@ -168,7 +168,7 @@ def test_pages_say_to_programs_all_that_the_monitor_compares(world: SimpleNamesp
     assert marks("/?page=1", "") == {"commitments", "kept", "late", "unreported"}
     assert marks("/?page=1", world.jurisdiction.urn) == {"commitments", "late", "unreported"}
     assert marks("/atrasados/", "") == {"late"}
-    assert marks(lab, world.lab.urn) == {"title", "outcome", "promised_on", "is_late_unreported"}
+    assert marks(lab, world.lab.urn) == {"title", "outcome", "promised_on", "is_late_unreported", "caveat"}
     assert all(marks(lab, step.urn) == {"status"} for step in (world.finished, world.under_way, world.silent))
     assert marks(leaf, world.finished.urn) == {"title", "status", "ends_on"}
     assert marks(leaf, world.piece.urn) == {"sha256", "submitted_at", "kind", "institution", "reviewed_at", "reviewer"}

@@ -39,7 +39,7 @@ from tequio.kit.policy import Refused
 from tequio.people import actions as people
 from tequio.people.models import Jurisdiction, Tenure
 from tequio.people.queries import Officer
-from tequio.plans.actions import publish_commitment
+from tequio.plans.actions import amend_commitment, publish_commitment
 from tequio.plans.models import ExtraSection, FormRules, Milestone
 from tequio.plans.tests import worlds as plans
 from tequio.record import cli as log
@@ -103,6 +103,8 @@ def tell_world() -> SimpleNamespace:
     world.copied = copy_link(URL, AT).content_url
     world.asked, _token = talk.ask(world, world.step, AT, text="¿Quién firma los convenios?")
     by: dict[str, Any] = {"actor": world.coordination, "at": AT}
+    world.dropped = tracking.milestone(world.lab, "Directorio")
+    amend_commitment(commitment=world.lab, kind="drop", milestone=world.dropped, reason="Ya existe.", **by)
     said = {"title": "Evaluación del piloto", "thing": "El piloto", "starts_on": AT.date(), "ends_on": AT.date()}
     made = evaluations.draft_evaluation(commitment=world.lab, values=said, criteria=[{"name": "Utilidad"}], **by)
     evaluations.open_evaluation(evaluation=made, **by)
@@ -171,6 +173,9 @@ def test_goes_on_with_its_work_in_one_history(old: SimpleNamespace, home: Path) 
     tracking.accept(tracking.hand_in(step, liaison, now(), upload=tracking.text_file()), new.coordination, now())
     talk.answer(Contribution.objects.get(), liaison, now())
     talk.ask(new, step, now())
+    back = {"kind": "restore", "milestone": Milestone.with_dropped.get(is_dropped=True), "reason": "Hacía falta."}
+    assert b"Ya existe." in read(old.dropped.get_absolute_url())
+    amend_commitment(commitment=step.commitment, **back, actor=new.coordination, at=now())
     log.settle()
 
     page = read(old.step.get_absolute_url()).decode()

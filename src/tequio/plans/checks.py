@@ -177,17 +177,19 @@ def _check_limits(commitment: Commitment) -> list[Check]:
 
 
 def _check_weights(commitment: Commitment) -> list[Check]:
-    found = []
-    for name, parts in sibling_sets(commitment):
-        weighted = [part for part in parts if part.weight is not None]
-        key = "key_actions" if commitment.key_actions.all() else "milestones"
-        if weighted and len(weighted) != len(parts):
-            text = _("Weights: give one to each of %(name)s, or to none.")
-            found.append(Check(True, key, text % {"name": name}))
-        elif weighted and sum_weights(parts) != FULL:
-            text = _("The weights of %(name)s add up to %(sum)s; they must add up to 100.")
-            found.append(Check(True, key, text % {"name": name, "sum": json_value(sum_weights(parts))}))
-    return found
+    flaws = [flaw for name, parts in sibling_sets(commitment) if (flaw := find_weight_flaw(name, parts))]
+    return [Check(True, "key_actions" if commitment.key_actions.all() else "milestones", flaw) for flaw in flaws]
+
+
+def find_weight_flaw(name: str, parts: Sequence[Any]) -> str:
+    """Say what is wrong with the weights of a set of siblings, if anything."""
+    weighted = [part for part in parts if part.weight is not None]
+    if weighted and len(weighted) != len(parts):
+        return _("Weights: give one to each of %(name)s, or to none.") % {"name": name}
+    if weighted and sum_weights(parts) != FULL:
+        text = _("The weights of %(name)s add up to %(sum)s; they must add up to 100.")
+        return text % {"name": name, "sum": json_value(sum_weights(parts))}
+    return ""
 
 
 def _check_tree(commitment: Commitment) -> list[Check]:

@@ -107,7 +107,13 @@ def _describe_later(commitment: Commitment) -> dict[str, Any]:
     later["shares"] = [_describe_share(one) for one in _fetch_shares(commitment)]
     later["deliverables"] = [_describe_deliverable(one) for one in commitment.deliverables.select_related("milestone")]
     later["inheritances"] = _describe_inheritances(commitment) if commitment.is_inherited else []
+    later |= {"amendments": commitment.amended, "dropped": _describe_dropped(commitment) if commitment.amended else []}
     return {key: value for key, value in later.items() if value}
+
+
+def _describe_dropped(commitment: Commitment) -> list[dict[str, Any]]:
+    dropped = Milestone.with_dropped.filter(commitment=commitment, is_dropped=True).select_related("key_action")
+    return [{"id": one.urn, "title": one.title, "ends_on": json_value(one.ends_on)} for one in dropped]
 
 
 def _describe_tree(commitment: Commitment, parties: list[Party], means: list[Any]) -> dict[str, Any]:

@@ -9,15 +9,18 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import clock
 from tequio.kit.actor import Actor, System
+from tequio.kit.approval import find_approval
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, institution_and_merged
-from tequio.plans import queries
-from tequio.plans.models import ActionPlan, Commitment, ImportedDocument, Milestone, Party, PublicReview
-from tequio.plans.vocab import Movers, State
+from tequio.plans import checks, queries
+from tequio.plans.models import ActionPlan, Amendment, Commitment, ImportedDocument, Milestone, Party, PublicReview
+from tequio.plans.vocab import AmendmentKind, AmendmentRule, AmendmentState, Movers, State
 
 AUTHORS = frozenset({"coordination", "liaison"})
+ONLY_AMENDED = _("Its milestones and weights were published: they change only by an amendment, while it is public.")
+DROPPED = _("This milestone was dropped from its commitment: nobody owes it any more.")
 
 
 def can_manage_plans(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
@@ -121,12 +124,71 @@ def can_accept_dates(actor: Actor, milestone: Milestone) -> Decision:
         return no(
             _("Changes of date are recorded only for what is already public. In a draft, edit the date directly.")
         )
+    if milestone.is_dropped:
+        return no(DROPPED)
     if isinstance(actor, System) or coordinates(actor, commitment.plan.jurisdiction_id):
         return YES
     if not isinstance(actor, Officer) or not any(queries.answering.ask(actor, milestone)):
         return no(_("Only the coordination and the institutions responsible for this milestone can move its dates."))
     if commitment.plan.movers != Movers.RESPONSIBLE:
         return no(_("In this plan only the coordination moves dates: propose it, with the reason."))
+    return YES
+
+
+def can_amend(actor: Actor, commitment: Commitment) -> Decision:
+    """Amend the milestones or weights of a commitment at all: coordination, while it is published."""
+    if not isinstance(actor, System) and not coordinates(actor, commitment.plan.jurisdiction_id):
+        return no(_("Only the coordination can amend the milestones of a commitment."))
+    return YES if commitment.is_published else no(_("Only a commitment that is published can be amended."))
+
+
+def can_amend_commitment(
+    actor: Actor, commitment: Commitment, kind: str, milestone: Milestone | None = None
+) -> Decision:
+    """Make one amendment, as far as its kind and its milestone tell. No query where the tree and shares are at hand."""
+    if not (may_amend := can_amend(actor, commitment)):
+        return may_amend
+    is_known = kind in AmendmentKind.values and kind != AmendmentKind.REPUBLISH
+    if not is_known or (milestone is None) != (kind == AmendmentKind.REWEIGH):
+        return no(_("Choose what to amend, and in which milestone."))
+    if milestone is None:
+        has_several = any(len(parts) > 1 for _name, parts in checks.sibling_sets(commitment))
+        return YES if has_several else no(_("It has a single milestone, which carries all the weight."))
+    if kind == AmendmentKind.RESTORE:
+        return YES if milestone.is_dropped else no(_("This milestone was not dropped."))
+    if milestone.is_dropped and kind != AmendmentKind.ADD:
+        return no(DROPPED)
+    return _can_do_without(commitment, milestone) if kind == AmendmentKind.DROP else YES
+
+
+def _can_do_without(commitment: Commitment, leaf: Milestone) -> Decision:
+    if all(one == leaf or one.key_action_id != leaf.key_action_id for one in commitment.milestones.all()):
+        return no(_("It is the only milestone of its commitment or key action: add another one first."))
+    if any(list(share.milestones.all()) == [leaf] for share in commitment.shares.all()):
+        return no(_("It is the only milestone of a party of this commitment: change the parties first."))
+    return YES
+
+
+def can_withdraw_amendment(actor: Actor, amendment: Amendment) -> Decision:
+    """Take back a proposed amendment: whoever amends, while it waits."""
+    if not (may_amend := can_amend(actor, amendment.commitment)):
+        return may_amend
+    return YES if amendment.state == AmendmentState.WAITING else no(_("This amendment no longer waits."))
+
+
+def can_enact_amendment(actor: Actor, amendment: Amendment) -> Decision:
+    """Put a proposed amendment in force: the same, once a session voted for it, and while it still fits."""
+    commitment = amendment.commitment
+    if not (may := can_withdraw_amendment(actor, amendment)):
+        return may
+    if not (may := can_amend_commitment(actor, commitment, amendment.kind, amendment.milestone)):
+        return may
+    if (weights := amendment.asked.get("weights")) and weights.keys() != {
+        part.urn for _name, parts in checks.sibling_sets(commitment) for part in parts
+    }:
+        return no(_("Its milestones changed since these weights were proposed: withdraw them and propose others."))
+    if find_approval(amendment.urn) is None:
+        return no(_("No session has voted for it yet. It is offered when the agenda of the next one is written."))
     return YES
 
 
@@ -225,5 +287,7 @@ def is_public(thing: ActionPlan | Commitment) -> bool:
 
 
 def is_frozen(commitment: Commitment) -> bool:
-    """Tell whether the shape and weights of the tree may no longer change."""
+    """Tell whether the shape and weights of the tree change only by amendments: no withdrawal gets round a session."""
+    if commitment.state == State.WITHDRAWN:
+        return queries.amendment_rule_of(commitment) != AmendmentRule.REASON
     return commitment.state == State.PUBLISHED

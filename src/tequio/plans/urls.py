@@ -8,6 +8,7 @@ from django.urls import URLPattern, path, re_path
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.plans.views import (
+    amendments,
     beside,
     deleting,
     documents,
@@ -57,6 +58,7 @@ urlpatterns: list[URLPattern] = [
     _public_path("planes", r"/plan\.xlsx", papers.plan_xlsx, "plan_xlsx"),
     _public_path("compromisos", "/versiones/", sheet.versions, "versions"),
     _public_path("compromisos", r"/versiones/(?P<number>\d{1,6})/", sheet.version, "version"),
+    _public_path("compromisos", "/modificaciones/", amendments.amendments, "amendments"),
     _public_path("compromisos", r"\.json", texts.commitment_json, "commitment_json"),
     _public_path("compromisos", "/borrador/", reviews.review, "review"),
     _public_path("planes", "/borrador/", reviews.plan_review, "plan_review"),
@@ -81,6 +83,9 @@ urlpatterns: list[URLPattern] = [
     _private_path("compromisos", "editar/", workshop.edit_commitment, "edit_commitment"),
     _private_path("compromisos", "publicar/", workshop.publish_commitment, "publish_commitment"),
     _private_path("compromisos", "retirar/", workshop.withdraw_commitment, "withdraw_commitment"),
+    _private_path("compromisos", f"modificar/(?P<kind>{'|'.join(amendments.KINDS)})/", amendments.amend, "amend"),
+    _private_path("compromisos/modificaciones", "aplicar/", amendments.enact_amendment, "enact_amendment"),
+    _private_path("compromisos/modificaciones", "retirar/", amendments.withdraw_amendment, "withdraw_amendment"),
     _private_path("compromisos", "eliminar/", deleting.delete_draft, "delete_draft"),
     _private_path("compromisos", r"limite/(?P<key>[a-z_]+)/", workshop.accept_limit, "accept_limit"),
     _private_path("compromisos", "editar/autor/", plans.change_author, "change_author"),

@@ -167,6 +167,33 @@ class CitationKind(models.TextChoices):
     LAW = "law", _("Law or rule")
 
 
+class AmendmentKind(models.TextChoices):
+    """What an amendment does to a public commitment (decision 0004)."""
+
+    ADD = "add", _("Add a milestone")
+    SPLIT = "split", _("Split a milestone")
+    DROP = "drop", _("Drop a milestone")
+    RESTORE = "restore", _("Bring a milestone back")
+    REWEIGH = "reweigh", _("Change the weights")
+    REPUBLISH = "republish", _("Published again with other milestones, weights or targets")
+
+
+class AmendmentState(models.TextChoices):
+    """What became of an amendment."""
+
+    WAITING = "waiting", pgettext_lazy("amendment", "Proposed")
+    IN_FORCE = "in-force", pgettext_lazy("amendment", "In force")
+    WITHDRAWN = "withdrawn", pgettext_lazy("amendment", "Withdrawn")
+
+
+class AmendmentRule(models.TextChoices):
+    """Which approval a place asks of an amendment; the first, where it decided nothing."""
+
+    REASON = "reason", _("The coordination, with a public reason")
+    CITED = "cited", _("A session: the coordination must say which one approved it")
+    VOTED = "voted", _("A session held on this site: it waits until that session votes for it")
+
+
 class PublicationKind(models.TextChoices):
     """What a step did to the public text."""
 

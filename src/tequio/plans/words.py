@@ -3,16 +3,16 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import date
 from functools import cache
 from pathlib import Path
-from typing import Any
+from typing import Any, NamedTuple
 
 from tequio.kit import month
 from tequio.kit.month import Precision
 from tequio.kit.shown import Paper, Part, Text
-from tequio.plans.vocab import TEXTS, Scheme, ShareRole
+from tequio.plans.vocab import FROZEN, TEXTS, AmendmentKind, Scheme, ShareRole
 
 _Said = Mapping[str, Any]
 _TEMPLATES = Path(__file__).resolve().parent / "data"
@@ -30,12 +30,41 @@ _NAMED = {
 }
 
 
+class Caveat(NamedTuple):
+    """How amendments may have made a commitment look better than it would: its headline says so."""
+
+    dropped: int = 0  # milestones that were pending, and have not come back
+    dropped_late: int = 0  # a part of those
+    is_changed_late: bool = False  # anything else was amended while a milestone was late
+
+    @property
+    def code(self) -> str:
+        """The same for programs."""
+        return " ".join(f"{name}={int(value)}" for name, value in self._asdict().items() if value)
+
+
+def read_caveat(amendments: Iterable[_Said]) -> Caveat:
+    """Work out the caveat from what some amendments changed, the oldest first."""
+    told, gone = list(amendments), dict[str, _Said]()
+    for one in told:
+        gone = {key: by for key, by in gone.items() if key not in one["added"]}
+        gone |= dict.fromkeys(() if one["kind"] == AmendmentKind.SPLIT else one["pending"], one)
+    others = (one for one in told if one["kind"] != AmendmentKind.DROP or one not in gone.values())
+    return Caveat(len(gone), sum(key in by["late"] for key, by in gone.items()), any(one["late"] for one in others))
+
+
+def read_shape(text: _Said) -> dict[str, _Said]:
+    """Return what of a commitment's text only an amendment changes: its key actions and milestones, by their urns."""
+    parts = (*text["key_actions"], *text["milestones"])
+    return {one["id"]: {name: one.get(name) for name in FROZEN} for one in parts}
+
+
 def _begins_on(leaf: _Said, text: _Said) -> Any:
     """Return the first day of a milestone of a text, as Milestone.begins_on does."""
     return leaf["start"] or _find_key_action(leaf, text).get("start")
 
 
-def _ends_on(leaf: _Said, text: _Said) -> Any:
+def find_last_day(leaf: _Said, text: _Said) -> Any:
     """Return the last day of a milestone of a text, as Milestone.ends_on does."""
     dated = leaf if leaf["end"] else _find_key_action(leaf, text)
     end, precision = dated.get("end"), dated.get("precision")
@@ -78,7 +107,7 @@ _LEAVES = Part(
         "key_action": "key_action",
         **_same_names("weight", "target", "unit"),
         "begins_on": _begins_on,
-        "ends_on": _ends_on,
+        "ends_on": find_last_day,
         "commitment": lambda _leaf, text: text["id"],
         "plan": lambda _leaf, text: text["plan"],
     },
@@ -97,6 +126,15 @@ _LEAVES = Part(
         "evidence.accepted": 0,
         "evidence.returned": 0,
     },
+    has_page=True,
+)
+
+
+_DROPPED = Part(
+    "dropped-milestones",
+    "dropped",
+    of="commitment",
+    says={**_same_names("title", "ends_on"), "commitment": lambda _leaf, text: text["id"]},
     has_page=True,
 )
 
@@ -153,7 +191,7 @@ COMMITMENT = Text(
         "sdgs": lambda text: [{"goal": one["goal"], "target": one["target"]} for one in text["sdgs"]],
         "parties": _describe_parties,
     },
-    parts=(_LEAVES,),
+    parts=(_LEAVES, _DROPPED),
     now="now",
     held=_without_names,
     papers=(
@@ -163,5 +201,9 @@ COMMITMENT = Text(
         Paper("{plan_url}/plan.xlsx", _say_everything),
         Paper("{plan_url}/plan.pdf", _say_in_plan),
     ),
-    notes={"shares": _describe_shares, "areas": _list_areas},
+    notes={
+        "shares": _describe_shares,
+        "areas": _list_areas,
+        "caveat": lambda text: read_caveat(text.get("amendments", ())).code,
+    },
 )

@@ -37,7 +37,7 @@ def group_records(rows: Iterable[tuple[Verdict, Sequence[str]]], site: str) -> l
             "place": verdict.commitment.plan.jurisdiction.name,
             "plan": verdict.commitment.plan.name,
             "commitment": verdict.commitment.title,
-            "verdict": str(verdict.code.label),
+            "verdict": verdict.add_caveat(verdict.code.label),
             "answerers": "; ".join(str(one.text) for one in verdict.answerers),
             "url": site + verdict.commitment.get_absolute_url(),
             "is_late_unreported": verdict.is_late_unreported,

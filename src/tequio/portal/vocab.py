@@ -27,6 +27,7 @@ GROUPS = {
         _("Commitments"),
         """plans.plan-published plans.plan-corrected plans.plan-withdrawn plans.commitment-published
         plans.commitment-corrected plans.commitment-passed-on plans.commitment-withdrawn agreements.pledge-published
+        plans.commitment-amended plans.amendment-proposed plans.amendment-withdrawn
         agreements.pledge-withdrawn agreements.pact-enacted agreements.pact-ended""",
     ),
     "fechas": Group(

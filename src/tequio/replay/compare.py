@@ -15,6 +15,7 @@ from tequio.kit.canonical import canonical
 from tequio.kit.shown import NOWHERE, Shown, Text
 from tequio.kit.tongue import Phrase
 from tequio.kit.tongue import gettext_noop as _
+from tequio.replay.amendments import compare_shape
 from tequio.replay.fold import DISCLOSED, Book, Fold, Thing, Way, Word, key_of, number_key
 from tequio.replay.papers import shows_words
 from tequio.replay.promises import UNREPORTED
@@ -295,6 +296,7 @@ class Comparison:
         self.told.texts += 1
         if thing.learned != thing.cited:
             self.fold.learn(thing, text, body)
+        self._compare_shape(thing, body, url)
         if text.now:
             self._compare_now(text, thing, item, body)
         for paper in text.papers:
@@ -304,6 +306,13 @@ class Comparison:
             if cited := file.sha256(body):
                 at, table = self._address(file.at, item), self._address(file.rows_of, item)
                 self.told.files.append(Download(at, thing, sha256=cited, index=thing.since, rows_of=table))
+
+    def _compare_shape(self, thing: Thing, body: _Object, url: str) -> None:
+        try:
+            for name, was, now in compare_shape(self.site, self.fold, thing, body):
+                self._add_difference("shape", thing, field=name, recorded=was, shown=now, index=thing.since, url=url)
+        except Unreachable as error:
+            self.told.silent[url] = str(error)
 
     def _compare_now(self, text: Text, thing: Thing, item: _Object, body: _Object) -> None:
         """Hold what the pages of a thing show now against its text, field by field."""

@@ -24,6 +24,10 @@ _OTHERWISE = {  # the worst first
         "%(name)s, %(what)s: the site shows “%(now)s”, and that is not what was signed (entry #%(entry)s): %(url)s"
     ),
     "text": _("%(name)s: its published text is not the one that entry #%(entry)s cites: %(url)s"),
+    "shape": _(
+        "%(name)s, %(what)s: by what was published and amended it is “%(was)s”, and the text that entry #%(entry)s "
+        "cites has “%(now)s”: %(url)s"
+    ),
     "file": _("%(name)s: the file that anybody downloads is not the one that entry #%(entry)s cites: %(url)s"),
     "cell": _(
         "%(name)s, row %(row)s, column “%(column)s”: the file that entry #%(entry)s cites has “%(was)s”, and the site "

@@ -130,6 +130,7 @@ def fill() -> None:
     plans.answering_bodies.add(queries.bodies_of_milestone)
     plans.unanswered.add(queries.find_unanswered)
     plans.awaited_dates.add(queries.is_decision_awaited)
+    plans.open_steps.add(queries.find_open_steps)
     plans.leaf_states.add(leaf_states)
     plans.reporting_gaps.add(queries.find_gaps)
     plans.progress_told.add(progress_blocks)
@@ -224,7 +225,7 @@ def responsible_institutions(urns: Iterable[str]) -> dict[str, frozenset[int]]:
     leaf = ("commitment", "commitment__plan__jurisdiction", "pk", "key_action")
     kinds: tuple[tuple[str, QuerySet[Any], tuple[Any, ...]], ...] = (
         ("commitment", Commitment.objects.all(), ("pk", "plan__jurisdiction", Value(0), Value(-1))),
-        ("milestone", Milestone.objects.all(), leaf),
+        ("milestone", Milestone.with_dropped.all(), leaf),
         ("evidence", Evidence.objects.all(), tuple(f"milestone__{one}" for one in leaf)),
     )
     reads = [

@@ -6,10 +6,11 @@ silence: neither as progress nor as its lack.
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from datetime import date
 from functools import cached_property
+from typing import Any
 
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
@@ -17,6 +18,7 @@ from django.utils.translation import gettext_lazy, ngettext
 from tequio.kit.days import spell_day
 from tequio.kit.month import Precision
 from tequio.kit.when import When, when
+from tequio.plans.queries import Caveat, read_caveat
 from tequio.tracking.vocab import LATE_UNREPORTED, Outcome, Status
 
 HEADLINES = {
@@ -153,6 +155,13 @@ class Case:
     enough_on: date | None = None
     # False words unreported steps as late ones, for a column that was released so.
     separates_unreported: bool = True
+    # What each amendment in force changed, the oldest first.
+    amendments: Sequence[Mapping[str, Any]] = ()
+
+    @property
+    def caveat(self) -> Caveat:
+        """How amendments may have made it look better: the headline and the word of a Verdict always say so."""
+        return read_caveat(self.amendments)
 
     @property
     def steps(self) -> int:

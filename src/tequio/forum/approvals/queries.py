@@ -26,8 +26,8 @@ from tequio.kit.part import keep_used
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment, Publication
-from tequio.plans.queries import public_reviews, review_address, review_title
-from tequio.plans.vocab import State
+from tequio.plans.queries import public_amendments, public_reviews, review_address, review_title
+from tequio.plans.vocab import AmendmentState, State
 from tequio.record import queries as record
 from tequio.tracking.formats.models import ObservationWindow
 from tequio.tracking.formats.queries import windows_to_decide
@@ -41,7 +41,7 @@ def list_unapproved(body: Body, at: datetime) -> list[Matter]:
         return []
     place = body.jurisdiction
     found = [*_find_workshops(place), *_find_mechanisms(place, at), *_find_formats(place, at), *_find_plans(place, at)]
-    found = keep_used(found)
+    found = keep_used([*found, *_find_amendments(place)])
     approved = set(select_approving([one.urn for one in found]).values_list("item__matter", flat=True))
     return [one for one in found if one.urn not in approved]
 
@@ -102,6 +102,12 @@ def _find_plans(place: Jurisdiction, at: datetime) -> Iterator[Matter]:
             title = review_title(review)
             text = _("Endorsement of “%(title)s”, after its public review") % {"title": title}
             yield Matter(review.thing.urn, text, review_address(review), title)
+
+
+def _find_amendments(place: Jurisdiction) -> Iterator[Matter]:
+    for one in public_amendments().filter(commitment__plan__jurisdiction=place, state=AmendmentState.WAITING):
+        text = _("Amendment of the commitment “%(title)s”: %(what)s") % {"title": one.commitment, "what": one}
+        yield Matter(one.urn, text, one.get_absolute_url(), text)
 
 
 def _find_workshops(place: Jurisdiction) -> Iterator[Matter]:

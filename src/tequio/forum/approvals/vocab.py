@@ -9,4 +9,4 @@ STEERING = (BodyKind.SECRETARIAT, BodyKind.COALITION, BodyKind.COMMITTEE)
 # The kinds of urn of the monitoring mechanisms of a whole plan, and of one axis; the ids are theirs.
 OF_PLAN, OF_AXIS = "mechanisms", "axis-mechanisms"
 # The kinds of urn of what a decision on its point approves.
-APPROVABLE = ("indicator-format", "gathering", OF_PLAN, "plan")
+APPROVABLE = ("indicator-format", "gathering", OF_PLAN, "plan", "commitment-amendment")

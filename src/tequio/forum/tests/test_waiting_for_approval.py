@@ -6,6 +6,7 @@ from datetime import date
 from functools import partial
 
 import pytest
+from django.urls import reverse
 
 from tequio.consultations.cocreation.actions import link_origin
 from tequio.formalities.tests.checks import AT, TODAY, each, offered, saved, unless, what_if
@@ -95,3 +96,17 @@ def test_a_body_works_on_a_public_commitment_of_its_place(w):
             what_if(found, row, **wrong)
         unless(lambda: w.lab in offered(BodyForm(None, place=w.jurisdiction), "commitment"), row, **wrong)
     saved(found(), commitment=w.lab)
+
+
+def test_an_amendment_of_a_commitment_waits_for_its_vote(w, client):
+    plans.change_form_rules(jurisdiction=w.jurisdiction, default_form="", is_strict=True, amendments="voted", **w.who)
+    leaf = plan_worlds.milestone(w.lab, "Informe")
+    made = plans.amend_commitment(commitment=w.lab, kind="drop", milestone=leaf, reason="Sobra.", **w.who)
+    enact = reverse("plans:enact_amendment", args=[w.jurisdiction.slug, made.public_id])
+    client.force_login(w.coordination.user)
+    assert (waiting(w), client.post(enact).status_code) == ([made.urn], 403)
+    assert enact not in client.get(made.get_absolute_url()).text
+    put(w.item, matter=made.urn)
+    assert (waiting(w), enact in client.get(made.get_absolute_url()).text) == ([], True)
+    assert w.agreement.get_absolute_url() in client.post(enact, follow=True).text
+    assert (reread(made).reference, w.lab.milestones.count()) == (find_approval(made.urn).cite, 6)

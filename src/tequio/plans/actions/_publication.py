@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
@@ -13,12 +14,25 @@ from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused
 from tequio.kit.reason import take_reason
-from tequio.plans import document, events
+from tequio.plans import document, events, words
 from tequio.plans.actions._directory import list_named
 from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.models import ActionPlan, Commitment, Publication
 from tequio.plans.vocab import PublicationKind, State
+from tequio.record import queries as log
 from tequio.record.actions import audit, record
+from tequio.replay.values import canonical_text
+
+_CITING = [
+    one.name
+    for one in (
+        events.CommitmentPublished,
+        events.CommitmentCorrected,
+        events.CommitmentPassedOn,
+        events.CommitmentAmended,
+        events.MilestoneMoved,
+    )
+]
 
 
 def publish_text(thing: ActionPlan | Commitment, kind: str, *, reason: str, actor: Actor, at: datetime) -> Publication:
@@ -67,9 +81,42 @@ def _last_publication(thing: ActionPlan | Commitment) -> Publication | None:
 def _write_text(thing: ActionPlan | Commitment) -> tuple[str, str]:
     if isinstance(thing, ActionPlan):
         return encode_document(document.plan_document(thing))
-    # As another request would read it now: nothing that was prefetched before the change.
-    fresh = reload_row(Commitment.objects.select_related("plan__jurisdiction", "template"), thing.pk)
-    return encode_document(document.commitment_document(fresh))
+    return encode_document(read_text(thing))
+
+
+def read_text(commitment: Commitment) -> dict[str, Any]:
+    """Return a commitment's text as another request would read it now: nothing that was prefetched before a change."""
+    fresh = reload_row(Commitment.objects.select_related("plan__jurisdiction", "template"), commitment.pk)
+    return document.commitment_document(fresh)
+
+
+def refuse_forged_text(commitment: Commitment, before: Mapping[str, Any], version: int) -> None:
+    """Refuse to go on unless a commitment's text `before` a new version is the last recorded one.
+
+    They are compared as a monitor does. Whoever changes one thing and signs the whole text asks this
+    before it states its fact.
+    """
+    entry = log.entries_of(commitment.urn).filter(type__in=_CITING).first()
+    signed = log.judge_entry(entry).statement if entry else None
+    if entry is None:  # it came in an ark, and an earlier log tells of it
+        last = commitment.publications.filter(number__lt=version).first()
+        if last is None:
+            return
+        cited: object = last.sha256
+    else:
+        cited = signed.data.get("text") if signed else None
+    if encode_document(before)[1] == cited:
+        return
+    texts, held = commitment.publications.filter(sha256=cited).values_list("document", flat=True), words.COMMITMENT.held
+    recorded = (json.loads(one) for one in texts if hash_text(one) == cited)
+    if not any(canonical_text(held(one)) == canonical_text(held(before)) for one in recorded):
+        raise Refused(
+            None,
+            _(
+                "Nothing was saved: this commitment no longer says what the public record holds, so somebody changed "
+                "it outside the site. Ask whoever runs the site to put it back as its last version has it."
+            ),
+        )
 
 
 def lock_commitment(commitment: Commitment, revision: int | None) -> Commitment:

@@ -17,6 +17,7 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.people.models import Institution
 from tequio.plans import checks, events, policies, queries, sections
+from tequio.plans.actions._amending import note_republication
 from tequio.plans.actions._publication import lock_commitment, publish_text, record_change
 from tequio.plans.actions._reviewing import close_reviews
 from tequio.plans.actions._single_step import sync_single_steps
@@ -160,7 +161,7 @@ def accept_limit(*, commitment: Commitment, key: str, reason: str, actor: Actor,
 def publish_commitment(
     *, commitment: Commitment, reason: str = "", approval: str = "", actor: Actor, at: datetime
 ) -> Commitment:
-    """Make a commitment public and freeze the shape and weights of its tree.
+    """Make a commitment public; from then on its milestones and weights change by amendments.
 
     `approval` is the session that approved it, for the forms that ask it on publishing. Raises Refused with the first
     thing that stands in the way, if its plan is not public, or without a reason when it was withdrawn before.
@@ -181,6 +182,8 @@ def publish_commitment(
         raise Refused(None, blocking[0].sentence)
     sync_single_steps(commitment, is_publishing=True)
     close_reviews(commitment, actor=actor, at=at)
+    if commitment.state == State.WITHDRAWN:
+        note_republication(commitment, reason=reason.strip(), actor=actor, at=at)
     commitment.state = State.PUBLISHED
     commitment.revision += 1
     commitment.save()

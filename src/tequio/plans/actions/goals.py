@@ -25,7 +25,7 @@ def add_goals_as_milestones(
     commitment = lock_commitment(commitment, revision)
     require(policies.can_edit_commitment(actor, commitment))
     if policies.is_frozen(commitment):
-        raise Refused(None, _("The milestones and their weights were fixed when the commitment was published."))
+        raise Refused(None, policies.ONLY_AMENDED)
     known = set(commitment.milestones.values_list("title", flat=True))
     missing = [goal for goal in commitment.goals.all() if goal.text not in known]
     if not missing and commitment.goal and not commitment.goals.exists() and commitment.goal not in known:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from datetime import date, datetime
 
 from django.db import transaction
@@ -10,15 +11,16 @@ from django.utils.translation import gettext as _
 from tequio.kit import text as words
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.event import json_value
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.queries import Officer
 from tequio.plans import policies, queries
-from tequio.plans.actions._publication import lock_commitment, publish_text
+from tequio.plans.actions._publication import lock_commitment, publish_text, refuse_forged_text
 from tequio.plans.events import MilestoneMoved
 from tequio.plans.models import Milestone, Move, Publication
 from tequio.plans.queries.moves import Dates, flaw_of_move
-from tequio.plans.vocab import PublicationKind
+from tequio.plans.vocab import DATES, PublicationKind
 from tequio.record.actions import record
 
 
@@ -73,7 +75,7 @@ def accept_dates(
 
 def _lock_milestone(milestone: Milestone) -> Milestone:
     commitment = lock_commitment(milestone.commitment, None)
-    milestone = lock_row(Milestone.objects.select_related("key_action"), milestone.pk)
+    milestone = lock_row(Milestone.with_dropped.select_related("key_action"), milestone.pk)
     milestone.commitment = commitment
     return milestone
 
@@ -86,6 +88,7 @@ def _move_dates(
     if flaw := flaw_of_move(milestone, Dates(*to), reason=reason, reference=reference):
         raise Refused(*flaw)
     commitment = milestone.commitment
+    columns = {name: json_value(getattr(milestone, name)) for name in DATES}
     was = (milestone.begins_on, milestone.ends_on)
     last = Move.objects.filter(milestone=milestone).order_by("-number").values_list("number", flat=True).first() or 0
     if not last:
@@ -107,6 +110,9 @@ def _move_dates(
     commitment.revision += 1
     commitment.save()
     made = publish_text(commitment, PublicationKind.CORRECTED, reason=move.reason, actor=actor, at=at)
+    text = json.loads(made.document)  # read once: but for these dates, it is the text of before
+    text["milestones"] = [one | columns if one["id"] == milestone.urn else one for one in text["milestones"]]
+    refuse_forged_text(commitment, text, made.number)
     record(_build_fact(move, made), actor=actor, at=at)
     return move
 

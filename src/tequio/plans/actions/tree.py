@@ -1,6 +1,6 @@
 """The tree below a commitment: objectives, groups, key actions, milestones and activities.
 
-The shape and the weights freeze on publication; texts and dates can then be corrected, each with its reason.
+Once it is public, texts are corrected here, dates move, and the shape and weights are amended.
 """
 
 from __future__ import annotations
@@ -103,7 +103,7 @@ def save_group(
     node = _prepare_node(MilestoneGroup, group, commitment)
     before, after = _apply_values(node, GROUP, values)
     node.save()
-    node.milestones.update(objective=node.objective)
+    Milestone.with_dropped.filter(group=node).update(objective=node.objective)
     record_change(commitment, "groups", reason=reason, before=before, after=after, actor=actor, at=at)
     return node
 
@@ -213,6 +213,7 @@ def remove_objective(
     if commitment.milestones.filter(below).exists():
         raise Refused(None, _("Move or remove its milestones first."))
     before = _node_values(objective, OBJECTIVE)
+    Milestone.with_dropped.filter(below).update(objective=None, group=None)
     objective.delete()
     record_change(commitment, "objectives", reason=reason, before=before, after={}, actor=actor, at=at)
 
@@ -223,7 +224,7 @@ def remove_group(*, group: MilestoneGroup, revision: int | None, reason: str = "
     commitment = lock_commitment(group.commitment, revision)
     require(policies.can_edit_commitment(actor, commitment))
     before = _node_values(group, GROUP)
-    group.milestones.update(group=None)
+    Milestone.with_dropped.filter(group=group).update(group=None)
     group.delete()
     record_change(commitment, "groups", reason=reason, before=before, after={}, actor=actor, at=at)
 
@@ -321,13 +322,7 @@ def _check_dates(start: Any, end: Any) -> None:
 
 def _refuse_if_frozen(commitment: Commitment) -> None:
     if policies.is_frozen(commitment):
-        raise Refused(
-            None,
-            _(
-                "The milestones and their weights were fixed when the commitment was published. Withdraw the "
-                "publication to change them."
-            ),
-        )
+        raise Refused(None, policies.ONLY_AMENDED)
 
 
 def _delete_node(node: KeyAction | Milestone) -> None:

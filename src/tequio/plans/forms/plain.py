@@ -15,12 +15,12 @@ from tequio.kit.policy import Refused
 from tequio.kit.text import tidy
 from tequio.kit.when import when
 from tequio.people.queries import InstitutionNames
-from tequio.plans import sections
+from tequio.plans import policies, sections
 from tequio.plans.forms.fields import Plain, ReasonForm, clean_dates
 from tequio.plans.forms.rows import MORE, MOST_ROWS, NamedRow, Row, build_rows
 from tequio.plans.forms.steps import StepRow
 from tequio.plans.models import Commitment, Milestone, Party, Template
-from tequio.plans.vocab import DATES, State
+from tequio.plans.vocab import DATES, AmendmentRule, State
 from tequio.web.fields import WhenField
 
 
@@ -128,7 +128,8 @@ class PlainForm(ReasonForm):
         self.milestones = build(MilestoneRow, "hito", steps, MORE)
         self.sections = build(SectionRow, "apartado", texts, 1)
         self.tables = [self.parties, self.milestones, self.sections]
-        if is_public:  # its tree is frozen
+        self.is_frozen = bool(commitment and policies.is_frozen(commitment))
+        if self.is_frozen:
             self.milestones.extra = 0
             for row in self.milestones:
                 row.fields["DELETE"].widget = forms.HiddenInput()
@@ -179,12 +180,19 @@ class FormRulesForm(Plain):
         help_text=_("Otherwise what a form lacks is a warning, and the public reads “Not stated.” there."),
         required=False,
     )
+    amendments = forms.ChoiceField(
+        label=_("Who approves an amendment"),
+        help_text=_("Adding, splitting or dropping a milestone of a published commitment, or changing its weights."),
+        choices=AmendmentRule.choices,
+        widget=forms.RadioSelect,
+        required=False,
+    )
 
     def __init__(self, data: QueryDict | None, *, templates: Iterable[Template], initial: dict[str, Any]) -> None:
         super().__init__(data, initial=initial)
         field: Any = self.fields["default_form"]
         field.choices = [*((one.code, one.label) for one in templates), ("", _("Ask each time"))]
-        field.is_needed = True
+        field.is_needed = self.fields["amendments"].is_needed = True  # type: ignore[attr-defined]
 
 
 def _lock_dates(form: forms.Form, leaf: Milestone) -> None:

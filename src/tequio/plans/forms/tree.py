@@ -16,6 +16,7 @@ from tequio.kit.event import json_value
 from tequio.kit.policy import Refused
 from tequio.kit.when import when
 from tequio.people.queries import InstitutionNames
+from tequio.plans import policies
 from tequio.plans.forms.details import IndicatorRow, MeansRow
 from tequio.plans.forms.fields import Plain, clean_dates
 from tequio.plans.forms.rows import LeafPartyRow, Row, build_rows, join_posts
@@ -25,7 +26,7 @@ from tequio.plans.vocab import FROZEN, Horizon, State
 from tequio.web.fields import NumberField, WhenField
 from tequio.web.forms import reason_field
 
-_FROZEN_HELP = _("It was fixed when the commitment was published.")
+_FROZEN_HELP = _("It was published: it changes only by an amendment of the commitment.")
 _DATES_HELP = _("It moves from the milestone’s own page, where the original date stays.")
 
 
@@ -49,8 +50,9 @@ class NodeForm(Plain):
         self.fill_choices()
         if node and commitment.state != State.DRAFT:
             self._disable_fields(("start", "end"), _DATES_HELP)
-        if commitment.is_published:
+        if policies.is_frozen(commitment):
             self.freeze_fields()
+        if commitment.is_published:
             self.fields["reason"] = reason_field()
 
     def fill_choices(self) -> None:

@@ -1,5 +1,6 @@
 """Tables of the plan, by noun."""
 
+from tequio.plans.models.amendments import Amendment
 from tequio.plans.models.axis import Channel, CitizenProposal, Goal, Mechanism, Result
 from tequio.plans.models.commitment import ActionPlan, Commitment, LimitAcceptance, Publication
 from tequio.plans.models.details import (

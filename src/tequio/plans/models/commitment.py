@@ -136,6 +136,12 @@ class Commitment(models.Model):
     no_nongovernment = models.BooleanField(_("no non-government lead: does not apply"), default=False)
     # It has rows in the table Inheritance: of all others, no page asks.
     is_inherited = models.BooleanField(default=False, db_default=False)
+    # The same of the table Amendment.
+    has_amendments = models.BooleanField(default=False, db_default=False)
+    # What each amendment in force changed, the oldest first: its `id`, `kind` and `at`; the urns `added` and `dropped`;
+    # the `weights` that changed; the dropped ones that were `pending`, and all that were `late`. Part of the public
+    # text, and here so that no verdict can be read without it.
+    amended = models.JSONField(default=list, blank=True)
 
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     revision = models.PositiveIntegerField(default=0)

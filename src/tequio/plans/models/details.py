@@ -15,6 +15,13 @@ from tequio.plans.vocab import CitationKind, Direction, PartyRole, ResourceKind,
 from tequio.web.ways import Link
 
 
+class OwingParties(models.Manager["Party"]):
+    """Leaves out the rows of dropped milestones, as `Milestone.objects` does these."""
+
+    def get_queryset(self) -> models.QuerySet[Party]:
+        return super().get_queryset().filter(models.Q(milestone=None) | models.Q(milestone__is_dropped=False))
+
+
 class Party(models.Model):
     """Who answers for something, in order: for the commitment, a key action or a milestone (R006–R008, R037).
 
@@ -34,6 +41,9 @@ class Party(models.Model):
     level = models.CharField(_("level of government"), max_length=60, blank=True)
     role = models.CharField(_("role"), max_length=14, choices=PartyRole.choices, blank=True)
     posts = models.ManyToManyField(Post, blank=True, related_name="+")
+
+    objects = OwingParties()
+    with_dropped = models.Manager()  # noqa: DJ012 - a manager too, and the first one is the default
 
     class Meta:
         ordering = ["order", "pk"]

@@ -10,7 +10,7 @@ from django.db.models import Q
 
 from tequio.kit.language import choose_words
 from tequio.people.models import Jurisdiction
-from tequio.plans.vocab import FORM_PURPOSES, PLAIN, Scheme
+from tequio.plans.vocab import FORM_PURPOSES, PLAIN, AmendmentRule, Scheme
 
 
 class Template(models.Model):
@@ -65,6 +65,9 @@ class FormRules(models.Model):
     default_form = models.CharField(max_length=40, default=PLAIN, blank=True)
     # What a form lacks refuses publication, instead of being a warning.
     is_strict = models.BooleanField(default=False)
+    amendments = models.CharField(
+        max_length=6, choices=AmendmentRule.choices, default=AmendmentRule.REASON, db_default=AmendmentRule.REASON
+    )
 
     class Meta:
         verbose_name_plural = "form rules"

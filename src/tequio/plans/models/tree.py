@@ -81,6 +81,13 @@ class MilestoneGroup(models.Model):
         return self.title
 
 
+class OwedMilestones(models.Manager["Milestone"]):
+    """Leaves out what an amendment dropped, so that no read can forget to; `commitment.milestones` is one too."""
+
+    def get_queryset(self) -> models.QuerySet[Milestone]:
+        return super().get_queryset().filter(is_dropped=False)
+
+
 class Milestone(models.Model):
     """A leaf of the tree: a milestone (R034), or an activity where it stands under a key action (R027).
 
@@ -118,6 +125,11 @@ class Milestone(models.Model):
     overlaps = models.ForeignKey("self", on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
     # Nobody wrote it: it stands for a commitment, or a key action, that has no milestones (actions/_single_step.py).
     is_single_step = models.BooleanField(default=False, db_default=False)
+    # An amendment dropped or split it: it keeps its page, its statuses and its evidence, and nobody owes it.
+    is_dropped = models.BooleanField(default=False, db_default=False)
+
+    objects = OwedMilestones()
+    with_dropped = models.Manager()  # noqa: DJ012 - a manager too, and the first one is the default
 
     class Meta:
         ordering = ["order", "pk"]

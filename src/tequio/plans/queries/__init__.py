@@ -3,6 +3,18 @@
 from tequio.kit.dictionary import Field, dictionaries
 from tequio.plans.checks import form_rules_of, unanswered
 from tequio.plans.difference import Piece, compare_words
+from tequio.plans.queries.amendments import (
+    OpenSteps,
+    amendment_rule_of,
+    amendments_of,
+    compare_promises,
+    describe_amendment,
+    find_dropping,
+    find_open_steps,
+    open_steps,
+    public_amendments,
+    write_caveat,
+)
 from tequio.plans.queries.belonging import urns_within
 from tequio.plans.queries.brought import BroughtQuestion, imported_formats
 from tequio.plans.queries.cited import CitedVersion, list_cited_versions
@@ -84,3 +96,4 @@ from tequio.plans.queries.visible import (
     plans_visible_to,
     with_tree,
 )
+from tequio.plans.words import Caveat, read_caveat

@@ -57,7 +57,7 @@ def _urns_under(subject: str) -> Iterator[str]:
     elif name.kind == "commitment":
         commitments = Commitment.objects.filter(public_id=name.id)
     yield from _list_urns("commitment", commitments)
-    yield from _list_urns("milestone", Milestone.objects.filter(commitment__in=commitments))
+    yield from _list_urns("milestone", Milestone.with_dropped.filter(commitment__in=commitments))
 
 
 def _all_urns() -> Iterable[str]:

@@ -41,10 +41,11 @@ def commitments_visible_to(actor: Actor) -> QuerySet[Commitment]:
     return commitments.filter(public | own)
 
 
-def milestones_visible_to(actor: Actor) -> QuerySet[Milestone]:
-    """Return the leaves of the commitments an actor may see."""
+def milestones_visible_to(actor: Actor, *, with_dropped: bool = False) -> QuerySet[Milestone]:
+    """Return the leaves of the commitments an actor may see; if asked, also those that nobody owes any more."""
     visible = commitments_visible_to(actor).order_by().values("pk")
-    return Milestone.objects.filter(commitment__in=visible).select_related(
+    leaves = Milestone.with_dropped if with_dropped else Milestone.objects
+    return leaves.filter(commitment__in=visible).select_related(
         "commitment__plan__jurisdiction", "objective", "group", "key_action"
     )
 
@@ -62,9 +63,10 @@ def with_tree(commitments: QuerySet[Commitment]) -> QuerySet[Commitment]:
     )
 
 
-def parties_with_posts() -> QuerySet[Party]:
-    """Return parties with institution and posts, in order."""
-    return Party.objects.select_related("institution__merged_into").prefetch_related("posts").order_by("order", "pk")
+def parties_with_posts(*, with_dropped: bool = False) -> QuerySet[Party]:
+    """Return parties with institution and posts, in order; if asked, also those of dropped milestones."""
+    parties = Party.with_dropped if with_dropped else Party.objects
+    return parties.select_related("institution__merged_into").prefetch_related("posts").order_by("order", "pk")
 
 
 def commitments_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Commitment]:
@@ -98,7 +100,8 @@ def resolve_published_urns(urns: Iterable[str]) -> dict[str, Resolved]:
         found |= {ids[one.public_id]: _describe_thing(one.title, one, one) for one in commitments}
     if ids := wanted["milestone"]:
         below = {f"commitment__{key}": value for key, value in public.items()}
-        leaves = Milestone.objects.filter(public_id__in=ids, **below).select_related("commitment__plan__jurisdiction")
+        leaves = Milestone.with_dropped.filter(public_id__in=ids, **below)
+        leaves = leaves.select_related("commitment__plan__jurisdiction")
         leaves = leaves.only("public_id", "title", "commitment__public_id", "commitment__plan__jurisdiction")
         found |= {ids[leaf.public_id]: _describe_thing(leaf.short, leaf, leaf.commitment) for leaf in leaves}
     return found

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 from types import SimpleNamespace
 
 from tequio.files.tests import makers, people
@@ -46,6 +46,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     _add_pdfs(world, at)
     _add_axes(world, at)
     _change_text(world, at)
+    _amend_axis(world, at)
 
 
 def _add_pdfs(world: SimpleNamespace, at: datetime) -> None:
@@ -90,3 +91,13 @@ def _change_text(world: SimpleNamespace, at: datetime) -> None:
         at=at,
     )
     world.publication = world.lab.publications.get(number=2)
+
+
+def _amend_axis(world: SimpleNamespace, at: datetime) -> None:
+    """Add a milestone to the published axis, and drop it."""
+    by = {"commitment": world.axis, "reason": "Lo pidió la mesa.", "actor": world.coordination, "at": at}
+    step = {"title": "Un paso que se quitó", "end": date(2024, 3, 1)}
+    actions.amend_commitment(kind="add", milestone=world.axis.milestones.last(), steps=[step], **by)
+    world.dropped_milestone = worlds.milestone(world.axis, step["title"])
+    world.commitment_amendment = actions.amend_commitment(kind="drop", milestone=world.dropped_milestone, **by)
+    world.axis.refresh_from_db()

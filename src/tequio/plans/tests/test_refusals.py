@@ -78,7 +78,7 @@ def test_a_review_is_of_a_draft_and_for_days_to_come_until_it_is_taken_back(draf
 def test_a_public_tree_gains_no_goals_and_never_loses_a_milestone_that_moved(db, at):
     world = worlds.nuevo_leon(at)
     by, leaf = {"actor": world.coordination, "at": at}, worlds.milestone(world.lab, "Convenios")
-    with refused("The milestones and their weights were fixed"):
+    with refused("they change only by an amendment"):
         actions.add_goals_as_milestones(commitment=world.lab, revision=None, **by)
     actions.move_milestone(milestone=leaf, start=leaf.start, end=date(2023, 7, 1), reason="Falta una firma.", **by)
     actions.withdraw_commitment(commitment=world.lab, reason="Se revisa.", **by)

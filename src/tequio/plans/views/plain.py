@@ -62,7 +62,7 @@ def form_rules(request: Request) -> HttpResponse:
     place = request.jurisdiction
     require(policies.can_manage_plans(request.actor, place))
     rules = queries.form_rules_of(place)
-    initial = {"default_form": rules.default_form, "is_strict": rules.is_strict}
+    initial = {"default_form": rules.default_form, "is_strict": rules.is_strict, "amendments": rules.amendments}
     return answer_form(
         request,
         FormRulesForm(posted(request), templates=queries.templates(), initial=initial),

@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
+from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -14,6 +16,8 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_POST
 
 from tequio.kit import clock
+from tequio.kit.actor import Actor
+from tequio.kit.policy import no, require
 from tequio.kit.text import tidy
 from tequio.people.queries import Request
 from tequio.plans import actions, checks, policies
@@ -21,7 +25,9 @@ from tequio.plans.forms.fields import ReasonForm
 from tequio.plans.forms.steps import StepTable
 from tequio.plans.forms.tree import FORMS, KINDS, NodeForm, build_lists, fingerprint_node
 from tequio.plans.models import Commitment
+from tequio.plans.views.amendments import amend_url
 from tequio.plans.views.asked import directory_of, editable_commitment
+from tequio.plans.vocab import AmendmentKind
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
 
@@ -38,6 +44,7 @@ REMOVE: Mapping[str, Callable[..., Any]] = {
     "accion": actions.remove_key_action,
     "hito": actions.remove_milestone,
 }
+_WEIGHED: tuple[str, ...] = ("accion", "hito")
 MODELS = {kind: model for model, kind in KINDS.items()}
 
 
@@ -45,7 +52,7 @@ def tree(request: Request, public_id: str) -> HttpResponse:
     """Show the tree, with its order and its weights, and rows in which to type what is missing."""
     found = editable_commitment(request, public_id)
     directory, more = directory_of(request), request.POST.get("more", "")
-    asked = [] if found.is_published else _list_quick_kinds(found)
+    asked = [] if policies.is_frozen(found) else _list_quick_kinds(found)
     tables = [StepTable(one, posted(request), commitment=found, more=more, directory=directory) for one in asked]
     if request.method == "POST" and not more and _save_steps(request, found, tables):
         return redirect(_following_url(request, found) if "next" in request.POST else request.path)
@@ -64,10 +71,10 @@ def _tree_page(request: Request, found: Commitment, tables: Sequence[StepTable],
         request,
         "plans/tree.html",
         commitment=found,
-        branches=_list_branches(found),
+        branches=_list_branches(found, request.actor),
         sums=sums,
         asks_actions=found.template.section("key_actions") is not None,
-        may_add_goals=found.template.section("goals") is not None and not found.is_published,
+        may_add_goals=found.template.section("goals") is not None and not policies.is_frozen(found),
         reason=ReasonForm(is_needed=found.is_published),
         tables=tables,
         names=names,
@@ -122,7 +129,8 @@ def _following_url(request: Request, found: Commitment) -> str:
 
 def add_node(request: Request, public_id: str, kind: str) -> HttpResponse:
     """Add an objective, heading, key action or milestone."""
-    return _node_page(request, editable_commitment(request, public_id), kind, None)
+    found = editable_commitment(request, public_id)
+    return _amend_instead(found, kind, None) or _node_page(request, found, kind, None)
 
 
 def edit_node(request: Request, public_id: str, kind: str, pk: str) -> HttpResponse:
@@ -135,6 +143,8 @@ def remove_node(request: Request, public_id: str, kind: str, pk: str) -> HttpRes
     """Remove a node, after asking."""
     found = editable_commitment(request, public_id)
     node = _find_node(found, kind, pk)
+    if instead := _amend_instead(found, kind, node):
+        return instead
     form = ReasonForm(posted(request), is_needed=_is_correction(found, kind))
     if form.is_valid():
         reason = {"reason": form.cleaned_data["reason"]} if _is_correction(found, kind) else {}
@@ -164,6 +174,15 @@ def reorder_tree(request: Request, public_id: str, kind: str) -> HttpResponse:
         )
         messages.success(request, _("The order was saved."))
     return redirect("plans:tree", request.jurisdiction.slug, public_id)
+
+
+def _amend_instead(found: Commitment, kind: str, node: Any) -> HttpResponse | None:
+    """Lead to the amendment that adds or drops a published milestone; deny what none does."""
+    if kind == "hito" and found.is_published:
+        return redirect(amend_url(found, AmendmentKind.DROP if node else AmendmentKind.ADD, node))
+    if kind in _WEIGHED and policies.is_frozen(found):
+        require(no(policies.ONLY_AMENDED))
+    return None
 
 
 def _node_page(request: Request, found: Commitment, kind: str, node: Any) -> HttpResponse:
@@ -216,7 +235,7 @@ def _next_url(request: Request, found: Commitment, kind: str, saved: Any) -> str
     return reverse("plans:add_node", args=[*place, kind]) + (f"?{query}" if query else "")
 
 
-def _list_branches(found: Commitment) -> list[dict[str, Any]]:
+def _list_branches(found: Commitment, actor: Actor) -> list[dict[str, Any]]:
     kinds = [
         ("objetivo", _("Objectives by horizon"), found.objectives.all()),
         ("accion", _("Key actions"), found.key_actions.all()),
@@ -225,7 +244,15 @@ def _list_branches(found: Commitment) -> list[dict[str, Any]]:
     ]
     asks = found.template.section("key_actions") is not None
     shown = [one for one in kinds if one[2] or one[0] != "accion" or asks]
-    return [{"kind": kind, "title": title, "rows": list(rows)} for kind, title, rows in shown]
+    closed, kept = _WEIGHED if policies.is_frozen(found) else (), []
+    if found.is_published:
+        prefetch_related_objects([found], "shares__milestones")
+        may_drop = partial(policies.can_amend_commitment, actor, found, AmendmentKind.DROP)
+        closed, kept = ("accion",), [leaf for leaf in found.milestones.all() if not may_drop(leaf)]
+    return [
+        {"kind": kind, "title": title, "rows": list(rows), "is_closed": kind in closed, "kept": kept}
+        for kind, title, rows in shown
+    ]
 
 
 def _find_node(found: Commitment, kind: str, pk: str) -> Any:

@@ -84,7 +84,9 @@ def publish_commitment(request: Request, public_id: str) -> HttpResponse:
     if form.is_valid():
         with form.showing_refusals():
             actions.publish_commitment(commitment=found, **form.cleaned_data, actor=request.actor, at=now())
-            messages.success(request, _("The commitment is public now. Its milestones and weights are fixed."))
+            messages.success(
+                request, _("The commitment is public now. Its milestones and weights change only by an amendment.")
+            )
             return redirect(found)
     return page(
         request,

@@ -28,7 +28,7 @@ from tequio.web.templatetags.tequio import format_delay
 # A page holds so many places, and they share so many commitments: it costs the same however many there are.
 ROWS, STRIPS = 6, 18
 # What a list needs of a commitment, its plan and its place.
-_OWN = ("public_id", "title", "start", "end", "precision", "state", "plan__name", "plan__state")
+_OWN = ("public_id", "title", "start", "end", "precision", "state", "amended", "plan__name", "plan__state")
 _OF_PLACE = ("slug", "name", "level", "parent", "time_zone", "unused_parts")
 
 

@@ -151,7 +151,7 @@ def test_what_is_told_later_of_a_day_in_the_period_is_reported_and_not_verified(
 
 @pytest.mark.slow
 def test_a_closed_period_is_told_as_its_snapshot_froze_it(world: SimpleNamespace, at: datetime) -> None:
-    counted = worlds.counted(worlds.milestone(world.lab, "Inventario"), "10")
+    counted = worlds.counted(worlds.milestone(world.lab, "Inventario"), "10", at=at)
     worlds.report(counted, "in-progress", world.liaison, at, value=Decimal(6))
     worlds.accept(worlds.hand_in(counted, world.liaison, at, value=Decimal(4)), world.coordination, at)
     undone = worlds.milestone(world.lab, "Convenios")

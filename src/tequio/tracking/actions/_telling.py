@@ -23,7 +23,7 @@ MOST = Decimal(10) ** 12  # what the column holds: twelve digits before the poin
 
 def lock_milestone(milestone: Milestone) -> Milestone:
     """Lock a milestone and its commitment, so that two reviewers, or a publication, cannot judge the same state."""
-    related = Milestone.objects.select_related("commitment__plan__jurisdiction", "key_action")
+    related = Milestone.with_dropped.select_related("commitment__plan__jurisdiction", "key_action")
     return lock_row(related, milestone.pk, of=("self", "commitment"))
 
 

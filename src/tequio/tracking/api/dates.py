@@ -89,7 +89,7 @@ class Moves(Paging):
 def moves(request: HttpRequest, response: HttpResponse, asked: Query[Moves]) -> Any:
     """List every change of a public milestone's dates, the oldest first."""
     above = {"plan": "commitment__plan__public_id", "commitment": "commitment__public_id", "milestone": "public_id"}
-    leaves = filter_rows(milestones_visible_to(SYSTEM), asked, **above)
+    leaves = filter_rows(milestones_visible_to(SYSTEM, with_dropped=True), asked, **above)
     return page_by_number(request, response, moves_of(leaves), asked, lambda rows: _describe_moves(request, rows))
 
 

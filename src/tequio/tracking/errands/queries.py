@@ -14,7 +14,7 @@ from tequio.kit.duty import Duty
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.plans.models import Milestone
 from tequio.tracking.errands.models import Errand
-from tequio.tracking.queries.lists import public
+from tequio.tracking.queries.answering import open_milestones
 
 
 def errands_of(milestone: Milestone) -> QuerySet[Errand]:
@@ -37,7 +37,7 @@ def errand_duties(actor: Officer, at: datetime) -> list[Duty]:
     """Return the tasks that wait for an office's institution."""
     del at
     own = Errand.objects.filter(institutions__in=institution_and_merged(actor.institution_id), closed_at=None)
-    found = keep_if_any(own).filter(public("milestone__commitment__"))
+    found = keep_if_any(own).filter(open_milestones("milestone__"))
     rows = found.select_related("milestone__commitment__plan__jurisdiction", "asked_by__institution")
     return [
         Duty(

@@ -203,7 +203,7 @@ def _read_turns(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
 
 def _read_evidence(plan: ActionPlan, _at: datetime) -> Iterator[Record]:
     found = Evidence.objects.filter(accepted_and_public("milestone__commitment__"), milestone__commitment__plan=plan)
-    for one in found.select_related("milestone").order_by("pk"):
+    for one in found.filter(milestone__is_dropped=False).select_related("milestone").order_by("pk"):
         own = {field.name: getattr(one, field.name) for field in _EVIDENCE_FIELDS[2:]}
         yield {"evidence": one.public_id, "milestone": one.milestone.public_id, **own}
 
@@ -218,7 +218,7 @@ def _read_progress(plan: ActionPlan, _at: datetime) -> list[Record]:
 
 
 def _read_changes(plan: ActionPlan, _at: datetime) -> list[Record]:
-    return tables.changes(queries.recent_changes().filter(milestone__commitment__plan=plan))
+    return tables.changes(queries.recent_changes().filter(milestone__in=public_leaves(plan)))
 
 
 def _read_moves(plan: ActionPlan, _at: datetime) -> list[Record]:

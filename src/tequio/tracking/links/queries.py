@@ -114,7 +114,7 @@ def _read_links(commitments: list[int]) -> Iterator[tuple[Any, ...]]:
     below = {"commitment__in": commitments}
     pieces = Evidence.objects.filter(milestone__commitment__in=commitments, state=EvidenceState.ACCEPTED)
     # What became of a version of a dataset is known without following its address.
-    for piece in pieces.exclude(url="").filter(cited=None).select_related("milestone"):
+    for piece in pieces.exclude(url="").filter(cited=None, milestone__is_dropped=False).select_related("milestone"):
         milestone = piece.milestone
         yield "evidence", milestone.commitment_id, piece.title, piece.url, milestone.pk
     for one in Deliverable.objects.filter(**below):
@@ -207,4 +207,4 @@ def state_choices(links: Iterable[Link]) -> list[tuple[str, str]]:
 def milestones_named(links: Iterable[Link]) -> dict[int, Milestone]:
     """Return the milestones that some links belong to; one query."""
     keys = {one.milestone for one in links if one.milestone}
-    return Milestone.objects.select_related("commitment__plan__jurisdiction").in_bulk(keys)
+    return Milestone.with_dropped.select_related("commitment__plan__jurisdiction").in_bulk(keys)

@@ -14,6 +14,7 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 from tequio.people.vocab import REVIEWERS
 from tequio.plans.models import Commitment, Milestone
+from tequio.plans.policies import DROPPED
 from tequio.tracking import queries
 from tequio.tracking.models import Evidence
 
@@ -26,6 +27,8 @@ def can_report_status(actor: Actor, milestone: Milestone) -> Decision:
     if not queries.is_public(commitment):
         # What were reported in private would show, once published, as progress that the record never told.
         return no(_("This commitment is not public: nobody can report on it until it is."))
+    if milestone.is_dropped:
+        return no(DROPPED)
     if coordinates(actor, commitment.plan.jurisdiction_id) or queries.is_answering(actor, milestone):
         return YES
     return no(_("Only the coordination and the institutions responsible for this milestone can report on it."))
@@ -57,6 +60,8 @@ def can_view_evidence(actor: Actor, evidence: Evidence) -> Decision:
 
 def can_review_evidence(actor: Actor, evidence: Evidence) -> Decision:
     """Accept or return a piece: whom the rule of all evidence lets, of what they may see."""
+    if evidence.milestone.is_dropped:
+        return no(DROPPED)
     return can_review_piece(
         actor, evidence, evidence.milestone.commitment, is_seen=bool(can_view_evidence(actor, evidence))
     )

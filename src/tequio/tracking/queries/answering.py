@@ -133,8 +133,8 @@ def sharing_whole(institution: int, commitment: str) -> Q:
 
 
 def open_milestones(prefix: str = "") -> Q:
-    """Keep what can be followed: the commitment is public, and so is its plan."""
-    return public(f"{prefix}commitment__")
+    """Keep what can be followed: the commitment is public, so is its plan, and no amendment dropped the milestone."""
+    return public(f"{prefix}commitment__") & Q(**{f"{prefix}is_dropped": False})
 
 
 def answered_by(actor: Actor) -> QuerySet[Milestone]:
@@ -193,7 +193,9 @@ def find_parties(leaves: Sequence[_Leaf]) -> dict[int, Parties]:
     commitments = {one[1] for one in leaves}
     rule = find_answerers_of(commitments)
     is_answering = Case(When(rule.parties, then=Value(True)), default=Value(False))
-    parties = parties_with_posts().filter(commitment__in=commitments).annotate(is_answering=is_answering)
+    parties = (
+        parties_with_posts(with_dropped=True).filter(commitment__in=commitments).annotate(is_answering=is_answering)
+    )
     if len(leaves) <= _FEW:  # a page of milestones: their commitments may have many more
         parties = parties.filter(Q(milestone=None) | Q(milestone__in=[one[0] for one in leaves]))
     named: dict[_Leaf, list[Party]] = defaultdict(list)

@@ -263,6 +263,7 @@ def returned_to(actor: Actor) -> QuerySet[Evidence]:
     if not isinstance(actor, Officer):
         return Evidence.objects.none()
     pieces = Evidence.objects.filter(match_holder(actor.institution_id), state=EvidenceState.RETURNED)
+    pieces = pieces.filter(milestone__is_dropped=False)
     return pieces.filter(successors__isnull=True).select_related(*_LOADED).order_by("-submitted_at", "-pk")
 
 

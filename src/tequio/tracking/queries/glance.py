@@ -38,6 +38,7 @@ class Score:
     unreported: int = 0
     steps: int = 0
     claimed_steps: int = 0
+    amended: int = 0  # those whose headline has a caveat
 
     @property
     def dye(self) -> str:
@@ -124,6 +125,13 @@ class Score:
                 self.claimed_steps,
             )
             found.append(said % {"n": f"{self.claimed_steps:,}", "all": f"{self.steps:,}"})
+        if self.amended:
+            said = ngettext(
+                "In %(n)s commitment, pending milestones were dropped, or it was amended when behind.",
+                "In %(n)s commitments, pending milestones were dropped, or they were amended when behind.",
+                self.amended,
+            )
+            found.append(said % {"n": f"{self.amended:,}"})
         return " ".join(found)
 
     @property
@@ -198,4 +206,5 @@ def score_verdicts(verdicts: Sequence[Verdict]) -> Score:
         unreported=sum(one.is_late_unreported for one in verdicts),
         steps=sum(one.steps for one in verdicts),
         claimed_steps=sum(one.claimed for one in verdicts),
+        amended=sum(any(one.caveat) for one in verdicts),
     )

@@ -88,7 +88,7 @@ class DatedRow:
 
     @property
     def is_late(self) -> bool:
-        return is_late(self.milestone, self.standing, on=self.on)
+        return not self.milestone.is_dropped and is_late(self.milestone, self.standing, on=self.on)
 
     @property
     def is_late_unreported(self) -> bool:
@@ -101,7 +101,7 @@ class DatedRow:
     @property
     def is_overdue(self) -> bool:
         """Past the day that was agreed first, and not finished: no move of the date makes it on time."""
-        return self.finished_on is None and (self.days_from_agreed or 0) > 0
+        return self.finished_on is None and (self.days_from_agreed or 0) > 0 and not self.milestone.is_dropped
 
     @property
     def days_late(self) -> int:

@@ -17,6 +17,7 @@ from tequio.people.vocab import COORDINATION, Reach
 from tequio.plans.models import Milestone, Move
 from tequio.plans.queries import moves_of
 from tequio.tracking.models import MoveProposal
+from tequio.tracking.queries.answering import open_milestones
 from tequio.tracking.queries.lists import public
 from tequio.tracking.vocab import ProposalState
 
@@ -62,7 +63,7 @@ def proposals_to_decide(actor: Actor) -> QuerySet[MoveProposal]:
     """Return the proposals that wait for a coordination, as policies.can_decide_move tells of one; the oldest first."""
     if not isinstance(actor, Officer) or not coordinates(actor, actor.jurisdiction_id):
         return MoveProposal.objects.none()
-    here = public("milestone__commitment__")
+    here = open_milestones("milestone__")
     found = MoveProposal.objects.filter(here, state=ProposalState.WAITING)
     found = found.filter(milestone__commitment__plan__jurisdiction=actor.jurisdiction_id)
     found = found.alias(day=TruncDate("at", tzinfo=UTC)).exclude(

@@ -1,7 +1,8 @@
 """How commitments stood at an earlier moment: their history is read up to it, and the rules of today judge the result.
 
 What counts is what had been told by then and, if asked for, what an office later said had happened by that day: that
-is a claim, for nobody had accepted it. Words, weights and who answers have no history here: they are today's.
+is a claim, for nobody had accepted it. Milestones and weights are those of that moment; words and who answers
+have no history here: they are today's.
 """
 
 from __future__ import annotations
@@ -12,7 +13,7 @@ from copy import copy
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
-from typing import Any
+from typing import Any, TypeVar
 
 from django.db.models import Max, QuerySet
 
@@ -20,19 +21,20 @@ from tequio.contributions.models import Contribution
 from tequio.evidence.vocab import EvidenceState
 from tequio.kit.month import Precision, last_day
 from tequio.people.models import Jurisdiction
-from tequio.plans.models import Commitment, Milestone, Move
+from tequio.plans.models import Commitment, KeyAction, Milestone, Move
 from tequio.tracking import progress
 from tequio.tracking.models import Assessment, Evidence, Period, Standing, StatusChange
 from tequio.tracking.queries.answering import find_parties
-from tequio.tracking.queries.figures import CommitmentProgress, Measured, _measure_commitment, progress_of
+from tequio.tracking.queries.figures import CommitmentProgress, Measured, _measure_commitment, _select_actions
 from tequio.tracking.queries.proof import announced_kinds
 from tequio.tracking.queries.rows import LeafRow, standing_of
 from tequio.tracking.queries.rules import rules_of
 from tequio.tracking.queries.tracks import Tracks, _make_tracks, assessments_of
-from tequio.tracking.queries.verdicts import _STANDING, Verdict, _make_step, verdicts_of
+from tequio.tracking.queries.verdicts import _STANDING, STEP_ORDER, Verdict, _make_step, verdicts_of
 from tequio.tracking.verdict import Step
 from tequio.tracking.vocab import Cause, Status, Track
 
+_Part = TypeVar("_Part", KeyAction, Milestone)
 _TOLD = ("milestone", "cause", "status", "is_claim", "value", "note", "at", "happened_on")
 
 
@@ -71,16 +73,19 @@ class History:
         found = {}
         for key, verdict in self.today.items():
             place = verdict.commitment.plan.jurisdiction
-            steps = {leaf: self._rewind_step(place, leaf, at) or step for leaf, step in verdict.by_milestone.items()}
-            found[key] = verdict.judge_again(steps, on=place.day_of(at))
+            keys: Iterable[int] = verdict.by_milestone
+            if verdict.amendments:
+                own = [one for one in self.milestones.values() if one.commitment_id == key]
+                keys = [one.pk for one in _undo_amendments(own, verdict.amendments, at)]
+            steps = {leaf: self._rewind_step(place, leaf, at, verdict.by_milestone.get(leaf)) for leaf in keys}
+            found[key] = verdict.judge_again(steps, on=place.day_of(at), at=at)
         return found
 
-    def _rewind_step(self, place: Jurisdiction, key: int, at: datetime) -> Step | None:
-        """Return None of one that has not changed since."""
+    def _rewind_step(self, place: Jurisdiction, key: int, at: datetime, today: Step | None) -> Step:
         history, move = self.changes.get(key, ()), next((one for one in self.moves.get(key, ()) if one.at > at), None)
         is_told_later = any(one.at > at for one in history)
-        if not is_told_later and move is None:
-            return None
+        if today and not is_told_later and move is None:
+            return today
         leaf = copy(self.milestones[key])
         standing = _rewind_standing(leaf, history, at) if is_told_later else standing_of(leaf)
         if move:
@@ -91,8 +96,8 @@ class History:
 def read_history(commitments: Iterable[Commitment], *, at: datetime) -> History:
     """Read the history of some commitments, whose places must be at hand, in a fixed number of queries."""
     today = verdicts_of(commitments, at=at)
-    asked = Milestone.objects.filter(commitment__in=list(today))
-    milestones = {one.pk: one for one in asked.select_related("key_action", "standing")}
+    asked = Milestone.with_dropped.filter(commitment__in=list(today))
+    milestones = {one.pk: one for one in asked.select_related("key_action", "standing").order_by(*STEP_ORDER)}
     for one in milestones.values():
         one.commitment = today[one.commitment_id].commitment
     moves = defaultdict(list)
@@ -109,22 +114,21 @@ def recall_commitments(commitments: Iterable[Commitment], *, at: datetime, close
     body = closed.snapshot.body if closed else None
     frozen = {one["id"] for name in ("commitments", "milestones") for one in body[name]} if body else None
     whose = {one.pk: one for one in commitments if frozen is None or one.public_id in frozen}
-    today = progress_of(whose.values())
-    wanted = [
-        leaf for one in today.values() for leaf in _order_leaves(one) if frozen is None or leaf.public_id in frozen
-    ]
-    asked = Milestone.objects.filter(commitment__in=list(whose))
+    asked = Milestone.with_dropped.filter(commitment__in=list(whose))
+    today = verdicts_of(whose.values(), at=at)
+    actions, leaves = _recall_trees(today, asked, at)
+    wanted = [leaf for leaf in leaves if frozen is None or leaf.public_id in frozen]
     rows: dict[int, list[LeafRow]] = defaultdict(list)
     accepted: dict[int, list[Evidence]] = defaultdict(list)
     for row, pieces in _recall_rows(wanted, asked, at, is_frozen=closed is not None):
         rows[row.milestone.commitment_id].append(row)
         accepted[row.milestone.commitment_id] += pieces
     said = _recall_assessments(whose, at)
-    verdicts = _recall_verdicts(whose, rows, said, at)
+    verdicts = _recall_verdicts(today, rows, said, at)
     rules = {place.pk: rules_of(place) for place in {one.plan.jurisdiction for one in whose.values()}}
     found = []
     for key, one in whose.items():
-        measured = _measure_commitment(one, list(today[key].key_actions.values()), [row.milestone for row in rows[key]])
+        measured = _measure_commitment(one, actions[key], [row.milestone for row in rows[key]])
         tracks = _make_tracks(measured, rules[one.plan.jurisdiction_id], said)
         found.append(Past(verdicts[key], tracks, rows[key], accepted[key]))
     return found
@@ -145,9 +149,45 @@ def add_answerers(rows: Sequence[LeafRow]) -> list[LeafRow]:
     ]
 
 
-def _order_leaves(measured: CommitmentProgress) -> list[Milestone]:
-    order = {action.pk: place for place, action in enumerate(measured.key_actions.values())}
-    return sorted(measured.milestones.values(), key=lambda leaf: order.get(leaf.key_action_id or 0, -1))
+def _recall_trees(
+    today: Mapping[int, Verdict], asked: QuerySet[Milestone], at: datetime
+) -> tuple[dict[int, list[KeyAction]], list[Milestone]]:
+    """Return the key actions of each commitment and the milestones of all, in their order, as they were at a moment."""
+    actions: dict[int, list[KeyAction]] = defaultdict(list)
+    for action in _select_actions(list(today)):
+        actions[action.commitment_id].append(action)
+    leaves = defaultdict(list)
+    for leaf in asked.select_related("standing", "objective").order_by("objective__order", "objective", "order", "pk"):
+        leaves[leaf.commitment_id].append(leaf)
+    found = []
+    for key, verdict in today.items():
+        actions[key] = _undo_amendments(actions[key], verdict.amendments, at)
+        above = {one.pk: one for one in actions[key]}
+        order = {pk: place for place, pk in enumerate(above)}
+        own = _undo_amendments(leaves[key], verdict.amendments, at)
+        for leaf in own:
+            leaf.commitment = verdict.commitment
+            if leaf.key_action_id in above:
+                leaf.key_action = above[leaf.key_action_id]
+        found += sorted(own, key=lambda leaf: order.get(leaf.key_action_id or 0, -1))
+    return actions, found
+
+
+def _undo_amendments(parts: Iterable[_Part], amendments: Sequence[Mapping[str, Any]], at: datetime) -> list[_Part]:
+    """Return the milestones, or key actions, that a commitment had at a moment, with their weights of then."""
+    later = [one for one in amendments if datetime.fromisoformat(one["at"]) > at]
+    if not later:
+        return [one for one in parts if not getattr(one, "is_dropped", False)]
+    was_owed, weights = dict[str, bool](), dict[str, Any]()
+    for changes in reversed(later):
+        was_owed |= dict.fromkeys(changes["added"], False) | dict.fromkeys(changes["dropped"], True)
+        weights |= {one["id"]: one["was"] for one in changes["weights"]}
+    found: list[Any] = [copy(one) for one in parts if was_owed.get(one.urn, not getattr(one, "is_dropped", False))]
+    for one in found:
+        one.is_dropped = False
+        if one.urn in weights:
+            one.weight = weights[one.urn] and Decimal(weights[one.urn])
+    return found
 
 
 def _read_changes(asked: QuerySet[Milestone]) -> dict[int, list[Any]]:
@@ -240,19 +280,19 @@ def _recall_assessments(whose: Mapping[int, Commitment], at: datetime) -> dict[t
 
 
 def _recall_verdicts(
-    whose: Mapping[int, Commitment],
+    today: Mapping[int, Verdict],
     rows: Mapping[int, Sequence[LeafRow]],
     said: Mapping[tuple[int, str], Assessment],
     at: datetime,
 ) -> dict[int, Verdict]:
-    found = verdicts_of(whose.values(), at=at)
+    found = dict(today)
     waiting = _keep_waiting([one.public_id for verdict in found.values() for one in verdict.disputes], at)
     for key, verdict in found.items():
-        place = whose[key].plan.jurisdiction
+        place = verdict.commitment.plan.jurisdiction
         steps = {row.milestone.pk: _recall_step(place, row.milestone, row.standing) for row in rows[key]}
         others = (said.get((key, track)) for track in Track if track != Track.GOVERNMENT)
         found[key] = replace(
-            verdict.judge_again(steps, on=verdict.on),
+            verdict.judge_again(steps, on=verdict.on, at=at),
             disputes=tuple(replace(one, is_waiting=True) for one in verdict.disputes if one.public_id in waiting),
             judged=tuple(one.completion for one in others if one),
         )

@@ -253,7 +253,7 @@ def leaves_of(commitment: Commitment, *, at: datetime) -> list[LeafRow]:
 
 def leaf(milestone: Milestone, *, at: datetime) -> LeafRow:
     """Return one milestone as a row."""
-    return leaves(Milestone.objects.filter(pk=milestone.pk), at=at)[0]
+    return leaves(Milestone.with_dropped.filter(pk=milestone.pk), at=at)[0]
 
 
 def by_heading(rows: Iterable[LeafRow]) -> list[tuple[str, list[LeafRow]]]:
@@ -274,7 +274,7 @@ def standing_of(milestone: Milestone) -> Standing:
 
 def evidence_lacking(milestone: Milestone, *, accepted: bool = False) -> tuple[str, ...]:
     """Return what one milestone lacks: kinds without any piece or, if asked, without an accepted one."""
-    one = Milestone.objects.filter(pk=milestone.pk)
+    one = Milestone.with_dropped.filter(pk=milestone.pk)
     states = (EvidenceState.ACCEPTED,) if accepted else STANDING_PIECES
     pieces = pieces_by_kind(one).get(milestone.pk, Counter())
     return lacking_kinds(announced_kinds(one).get(milestone.pk, ()), pieces, states)

@@ -17,9 +17,8 @@ from tequio.people.queries import Officer, bench_of, role_names
 from tequio.people.queries.lines import Chart
 from tequio.people.vocab import CIVIL_SOCIETY, COORDINATION
 from tequio.tracking.models import Evidence
-from tequio.tracking.queries.answering import find_sharers
+from tequio.tracking.queries.answering import find_sharers, open_milestones
 from tequio.tracking.queries.evidence import find_judges
-from tequio.tracking.queries.lists import public
 
 UNJUDGED = "unjudged"
 
@@ -43,7 +42,7 @@ def unjudged_duties(actor: Officer, at: datetime) -> list[Duty]:
 def find_unjudged(place: Jurisdiction, at: datetime) -> list[Evidence]:
     """Return the public milestones' pieces that wait and that nobody may review, the oldest first; three queries."""
     waiting = Evidence.objects.filter(
-        public("milestone__commitment__"),
+        open_milestones("milestone__"),
         milestone__commitment__plan__jurisdiction=place,
         state=EvidenceState.SUBMITTED,
     )

@@ -20,6 +20,7 @@ from tequio.kit.month import Precision, last_day
 from tequio.kit.prepared import prepared
 from tequio.kit.when import When, when
 from tequio.people.models import Jurisdiction
+from tequio.plans import queries as plans
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.plans.queries.shares import Part, is_complete
 from tequio.plans.vocab import PartyRole, Section, ShareRole
@@ -53,10 +54,30 @@ class Verdict(Case):
     by_milestone: Mapping[int, Step] = field(default_factory=dict, compare=False)
     shares: Mapping[Share, list[int]] = field(default_factory=dict, compare=False)
 
-    def judge_again(self, steps: Mapping[int, Step], *, on: date) -> Verdict:
-        """Return the answer for its steps as they stood on another day, without what others say of it today."""
+    def judge_again(self, steps: Mapping[int, Step], *, on: date, at: datetime | None = None) -> Verdict:
+        """Return the answer for its steps as they stood on another day, without what others say of it today.
+
+        With `at`, it says nothing of what was amended later.
+        """
         then = {"parts": tuple(steps.values()), "by_milestone": steps, **_judge_shares(self.shares, steps)}
-        return replace(self, on=on, disputes=(), judged=(), **then)
+        amended = [one for one in self.amendments if at is None or datetime.fromisoformat(one["at"]) <= at]
+        return replace(self, on=on, disputes=(), judged=(), amendments=amended, **then)
+
+    @property
+    def headline(self) -> str:
+        return f"{super().headline} {plans.write_caveat(self.caveat)}".strip()
+
+    @property
+    def word(self) -> str:
+        return self.add_caveat(super().word)
+
+    def add_caveat(self, word: object) -> str:
+        """Return a short answer with as short a caveat, if it has one."""
+        if (caveat := self.caveat).dropped:
+            said = ngettext("%(word)s (a milestone was dropped)", "%(word)s (milestones were dropped)", caveat.dropped)
+        else:
+            said = _("%(word)s (amended when behind)") if caveat.is_changed_late else "%(word)s"
+        return said % {"word": word}
 
     @property
     def threads(self) -> list[Thread]:
@@ -143,9 +164,25 @@ def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int,
             judged=tuple(judged[key]),
             by_milestone=steps[key],
             shares=shares[key],
+            amendments=one.amended,
         )
         for key, one in rows.items()
     }
+
+
+def find_open_steps(commitment: Commitment, at: datetime) -> plans.OpenSteps:
+    """Say which steps of a commitment an amendment finds pending, and which late.
+
+    Late is what passed the day agreed first, unless it was verified; a verified one, if it made the commitment late.
+    """
+    verdict = verdicts_of([commitment], at=at)[commitment.pk]
+    late = set()
+    for key, step in verdict.by_milestone.items():
+        due = verdict.promised if step.is_kept else step.first_end or step.end or verdict.promised
+        if due and due.last < (step.finished_on or verdict.on):
+            late.add(key)
+    pending = (key for key, step in verdict.by_milestone.items() if not step.is_kept)
+    return plans.OpenSteps(frozenset(pending), frozenset(late))
 
 
 def link_answerers(parties: Iterable[Answerer], place: Jurisdiction) -> tuple[Link, ...]:
@@ -263,5 +300,8 @@ def _judge_shares(shares: Mapping[Share, list[int]], steps: Mapping[int, Step]) 
 def _is_enough(shares: Mapping[Share, list[int]], steps: Mapping[int, Step], done: set[int]) -> bool:
     """Tell whether each party did as many steps as it must, and every step that is nobody's is done too."""
     taken = {key for keys in shares.values() for key in keys}
-    parts = [Part(share.name, tuple(key in done for key in keys), share.minimum) for share, keys in shares.items()]
+    parts = [
+        Part(share.name, tuple(key in done for key in keys if key in steps), share.minimum)  # not what was dropped
+        for share, keys in shares.items()
+    ]
     return is_complete(parts) and done >= steps.keys() - taken

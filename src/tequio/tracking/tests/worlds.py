@@ -20,6 +20,7 @@ from typing import Any
 from django.core.files.uploadedfile import SimpleUploadedFile
 
 from tequio.files.vocab import Licence
+from tequio.kit.actor import SYSTEM
 from tequio.people import actions as offices
 from tequio.people.tests import worlds as people
 from tequio.plans.models import Commitment, Milestone, Party
@@ -106,9 +107,15 @@ def add_steps(commitment: Commitment, count: int) -> list[Milestone]:
     return list(Milestone.objects.filter(commitment=commitment, order__gte=100))
 
 
-def counted(leaf: Milestone, target: str, unit: str = "personas") -> Milestone:
-    """Give a milestone a numeric target, as its author would have before publication."""
+def counted(leaf: Milestone, target: str, unit: str = "personas", *, at: datetime | None = None) -> Milestone:
+    """Give a milestone a numeric target, as its author would have before publication.
+
+    With `at`, the record hears of it: a public commitment that says more than that moves no date.
+    """
     Milestone.objects.filter(pk=leaf.pk).update(target=Decimal(target), unit=unit)
+    if at:
+        said = {"values": {}, "revision": None, "reason": "Su meta.", "actor": SYSTEM, "at": at}
+        plans.actions.save_milestone(commitment=leaf.commitment, milestone=leaf, **said)
     return Milestone.objects.get(pk=leaf.pk)
 
 

@@ -34,7 +34,9 @@ STEPS = {
 @kept
 def under_way(at: datetime) -> SimpleNamespace:
     """Of the lab 11/28 is reported, 3/14 verified and 3/7 unknown; of the sheet nobody has said anything."""
-    world = worlds.nuevo_leon(at)
+    world = worlds.drafts(at)
+    worlds.counted(worlds.milestone(world.lab, "Convenios"), "80")
+    worlds.plans.publish(world, at)
     world.by, world.by_liaison = ({"actor": one, "at": at} for one in (world.coordination, world.liaison))
     world.culture, world.participation = world.institutions.culture, world.institutions.participation
     world.abroad = worlds.people.mexico(at)
@@ -45,7 +47,6 @@ def under_way(at: datetime) -> SimpleNamespace:
         end=world.plan.end,
         state="published",
     )
-    worlds.counted(worlds.milestone(world.lab, "Convenios"), "80")
     vars(world).update({name: worlds.milestone(world.lab, title) for name, title in STEPS.items()})
     _report(world, at)
     _move_dates(world)

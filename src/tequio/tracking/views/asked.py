@@ -55,7 +55,7 @@ def _select_public(public_id: str, place: int) -> QuerySet[Commitment]:
 
 def milestone_of(request: Request, public_id: str) -> Milestone:
     """Return a milestone of this place; 404 for whom it does not exist."""
-    visible = plan_queries.milestones_visible_to(request.actor).select_related(
+    visible = plan_queries.milestones_visible_to(request.actor, with_dropped=True).select_related(
         "overlaps__commitment__plan__jurisdiction"
     )
     return get_object_or_404(visible.filter(commitment__plan__jurisdiction=request.jurisdiction), public_id=public_id)

@@ -16,8 +16,9 @@ from tequio.kit import clock
 from tequio.kit.approval import find_approval
 from tequio.people.queries import Request
 from tequio.plans import policies as plan_policies
+from tequio.plans import queries as plan_queries
 from tequio.plans.models import Commitment, Milestone
-from tequio.plans.vocab import Horizon, State
+from tequio.plans.vocab import AmendmentState, Horizon, State
 from tequio.record import queries as record
 from tequio.tracking import gantt, queries
 from tequio.tracking.forms import EvidenceSearch, HorizonSearch
@@ -44,13 +45,20 @@ def commitment(request: Request, public_id: str, slug: str) -> HttpResponse:
         urgent=[one for one in aspects if one.is_urgent],
         aspects=[one for one in aspects if not one.is_urgent],
         may_edit=plan_policies.can_edit_commitment(request.actor, found),
-        **_tell_how_it_stands(found, at),
+        **_tell_how_it_stands(found, at) | _tell_amendments(found),
         origins=queries.origins_aspect(found, request.actor, at),
         talk=queries.questions_aspect(found, request.actor, at),
         **commitment_addresses(found),
         **sharing(found.get_absolute_url(), is_public=queries.is_public(found)),
         mark=record.about(found.urn),
     )
+
+
+def _tell_amendments(commitment: Commitment) -> dict[str, Any]:
+    """Return what amendments changed of the first promise, and whether one waits; no query where there is none."""
+    states = {one.state for one in plan_queries.amendments_of(commitment)}
+    beside = plan_queries.compare_promises(commitment) if AmendmentState.IN_FORCE in states else []
+    return {"amended": [one for one in beside if one.is_amended], "is_proposed": AmendmentState.WAITING in states}
 
 
 def _tell_promise(commitment: Commitment, verdict: queries.Verdict) -> dict[str, Any]:
@@ -193,5 +201,6 @@ def commitment_addresses(commitment: Commitment) -> dict[str, Any]:
         "sheet_url": reverse("plans:sheet", args=whole),
         "json_url": reverse("plans:commitment_json", args=whole),
         "versions_url": reverse("plans:versions", args=whole),
+        "amendments_url": reverse("plans:amendments", args=whole),
         "edit_url": reverse("plans:edit_commitment", args=whole[:2]),
     }

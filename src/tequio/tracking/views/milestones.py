@@ -24,6 +24,8 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Office
 from tequio.people.queries import Officer, Request
+from tequio.plans import policies as plan_policies
+from tequio.plans import queries as plan_queries
 from tequio.plans.models import Milestone
 from tequio.record import queries as record
 from tequio.tracking import actions, policies, queries
@@ -190,6 +192,7 @@ def _tell_who_says_what(row: queries.LeafRow) -> dict[str, Any]:
     passed = queries.trace_successions([one.inheritance for one in row.turns], row.responsible)
     today = queries.answer_today(row.responsible, passed)
     return {
+        "dropping": plan_queries.find_dropping(milestone),
         "speaker": queries.link_speakers([row]).get(milestone.pk, Link("", "")),
         "answerers": queries.link_answerers(today, milestone.commitment.plan.jurisdiction),
         "successions": passed,
@@ -233,6 +236,7 @@ def _reporting_forms(
             initial=piece,
         ),
         "to_confirm": _status_to_confirm(row),
+        "may_amend": plan_policies.can_amend(actor, milestone.commitment),
         "to_resubmit": [one for one in pieces if policies.can_resubmit_evidence(actor, one)],
         "counted": list_counted(milestone.commitment) if milestone.target else [],
     }
@@ -242,7 +246,8 @@ def _pieces_with_forms(
     request: Request, milestone: Milestone, at: datetime, bound: dict[str, Any]
 ) -> list[tuple[queries.PieceRow, ReviewForm | None, list[Office] | None, bool]]:
     """Return each piece with its form and, for offices, who may review it and whether it is their own work."""
-    reviewers = queries.reviewers_of(milestone, at) if isinstance(request.actor, Officer) else {}
+    is_open = isinstance(request.actor, Officer) and not milestone.is_dropped
+    reviewers = queries.reviewers_of(milestone, at) if is_open else {}
     own = queries.own_pieces(request.actor, milestone) if reviewers else set()
     pieces = [(one, one.evidence.pk) for one in queries.pieces_of(milestone, request.actor)]
     return [(one, _review_form(one, bound), reviewers.get(key), key in own) for one, key in pieces]
@@ -251,7 +256,7 @@ def _pieces_with_forms(
 def _name_reporters(request: Request, row: queries.LeafRow) -> list[str]:
     """Name who reports on a milestone, for an office whose institution takes part and does not."""
     is_part = isinstance(request.actor, Officer) and queries.take_part(request.actor, row.milestone)
-    if not is_part or not queries.is_public(row.milestone.commitment):
+    if not is_part or row.milestone.is_dropped or not queries.is_public(row.milestone.commitment):
         return []
     return list(dict.fromkeys(party.name for party in row.answerers)) or [_("the coordination")]
 

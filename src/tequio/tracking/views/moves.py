@@ -67,7 +67,8 @@ def decide(request: Request, public_id: str, slug: str, proposal_id: str) -> Htt
 def commitment_moves(request: Request, public_id: str, slug: str) -> HttpResponse:
     """List every move of the dates of a commitment."""
     found = commitment_of(request, public_id)
-    return canonical(request, found, slug) or _show_moves(request, found, Milestone.objects.filter(commitment=found))
+    own = Milestone.with_dropped.filter(commitment=found)
+    return canonical(request, found, slug) or _show_moves(request, found, own)
 
 
 def plan_moves(request: Request, public_id: str, slug: str) -> HttpResponse:
@@ -104,7 +105,7 @@ def _show_dates(
     at = clock.now()
     may_move = plan_policies.can_move_milestone(request.actor, milestone, at)
     is_own = isinstance(request.actor, Officer) and plan_queries.moves_own_dates(request.actor, milestone, at)
-    rescheduling = queries.rescheduling_of(Milestone.objects.filter(pk=milestone.pk))
+    rescheduling = queries.rescheduling_of(Milestone.with_dropped.filter(pk=milestone.pk))
     waiting = rescheduling.waiting_proposals[0] if rescheduling.waiting_proposals else None
     return page(
         request,

@@ -168,7 +168,7 @@ def page_by_id(
 ) -> dict[str, Any]:
     """Return one page of a list in the order in which its rows were made, and name the next one in a Link header."""
     if paging.after:
-        start = found.model._default_manager.filter(public_id=paging.after).values("pk")[:1]
+        start = found.model._base_manager.filter(public_id=paging.after).values("pk")[:1]
         found = found.filter(pk__gt=start)
     return build_page(request, response, list(found.order_by("pk")[: paging.limit + 1]), paging.limit, shown)
 

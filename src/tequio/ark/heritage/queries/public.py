@@ -30,7 +30,8 @@ _BELOW: Mapping[str, str] = {
     "commitment": "plans.goal plans.citizenproposal plans.mechanism plans.channel plans.result plans.objective "
     "plans.keyaction plans.milestonegroup plans.milestone plans.indicator plans.party plans.baseline plans.means "
     "plans.risk plans.resource plans.sdglink plans.valuelink plans.classification plans.citation plans.phase "
-    "plans.deliverable plans.share plans.limitacceptance plans.inheritance plans.extrasection tracking.assessment",
+    "plans.deliverable plans.share plans.limitacceptance plans.inheritance plans.extrasection tracking.assessment "
+    "plans.amendment",
     "party": "plans.party_posts",
     "share": "plans.share_milestones",
     "milestone": "plans.move tracking.standing tracking.statuschange tracking.moveproposal",
@@ -126,7 +127,7 @@ def _select_others(place: Jurisdiction) -> _Chosen:
 def _select_talk(place: Jurisdiction, chosen: Iterable[QuerySet[Any]]) -> _Chosen:
     """Choose what was said of things that travel: nobody could answer about the others."""
     named = [rows for rows in chosen if hasattr(rows.model, "public_id")]
-    named.append(plans.milestones_visible_to(Visitor()).filter(commitment__plan__jurisdiction=place))
+    named.append(plans.milestones_visible_to(Visitor(), with_dropped=True).filter(commitment__plan__jurisdiction=place))
     known = {one for rows in named for one in rows.values_list("public_id", flat=True)}
     threads = select_all("contributions.thread").filter(jurisdiction=place, purpose__in=("talk", "review"))
     keys = [key for key, thing in threads.values_list("pk", "thing") if thing.rpartition(":")[2] in known]

@@ -95,7 +95,7 @@ def tell_voices(scope: Scope) -> Iterator[Told]:
 def tell_moves(scope: Scope) -> Iterator[Told]:
     """Tell each date that was moved in the period, and why."""
     days = read_days(scope)
-    asked = Milestone.objects.filter(public("commitment__"), commitment__plan=scope.plan)
+    asked = Milestone.with_dropped.filter(public("commitment__"), commitment__plan=scope.plan)
     every = list(moves_of(asked).filter(at__lte=days.until).order_by("at", "pk"))
     moves = [one for one in every if one.at >= days.since]
     yield count_figure("moves", _("Dates that were moved"), len(moves), is_shown=bool(moves))

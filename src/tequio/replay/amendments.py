@@ -1,0 +1,136 @@
+"""Whether the milestones and weights of a commitment are those that it was published with, as its amendments left them.
+
+The rest of the monitor holds a site against its newest text. This holds that text against the log: a site may sign a
+"correction" that drops a milestone, or an amendment that does more than it says.
+"""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator, Mapping
+from datetime import date, timedelta
+from hashlib import sha256
+from itertools import count, takewhile
+from typing import Any
+
+from tequio.kit.month import Precision, last_day
+from tequio.kit.tongue import Phrase
+from tequio.kit.tongue import gettext_noop as _
+from tequio.replay.fold import Fold, Thing, Word
+from tequio.replay.site import Site
+from tequio.replay.values import canonical_text, cited_hash, value_text
+from tequio.tlog.remote import Unreachable
+
+LIST = "commitment-amendments"
+_FROZEN = ("weight", "target", "key_action")
+_Text = Mapping[str, Any]
+# Which field of which thing differs, what follows from the record, and what the text says.
+Flaw = tuple[str, str, Any, Any]
+
+
+def compare_shape(site: Site, fold: Fold, thing: Thing, text: _Text) -> list[tuple[str, str, str]]:
+    """Return the field, what follows from the record and what the newest text says, wherever they part.
+
+    Raises Unreachable where the text that was published first cannot be read.
+    """
+    try:
+        first = _read_first(site, fold, thing) if thing.place == "commitments" else None
+        if first is None:
+            return []
+        rows = (*first["key_actions"], *first["milestones"], *text["key_actions"], *text["milestones"])
+        names = {one["id"]: f"milestones.{one['title'].replace('.', '')}." for one in (*rows, *text.get("dropped", ()))}
+        flaws = _find_flaws(fold, thing, first, text)
+        return [(names.get(key, "") + name, value_text(was), value_text(now)) for key, name, was, now in flaws]
+    except (FileNotFoundError, LookupError, TypeError, ValueError, AttributeError) as error:  # anything may be signed
+        raise Unreachable(Phrase(_("its milestones cannot be held against those that were published"))) from error
+
+
+def _read_first(site: Site, fold: Fold, thing: Thing) -> _Text | None:
+    """Return what is needed of the text with which a commitment was last published, if this log did; read once."""
+    versions = takewhile(bool, (fold.thing("versions", f"{thing.key} {number}") for number in count(1)))
+    version = next((one for one in versions if one and one.index == thing.index), None)
+    cited = fold.plain_word(version.key, "sha256") if version else None
+    if cited is None or not (thing.since > thing.index or _list_stated(fold, thing)):
+        return None
+    if not fold.recall(name := f"shape {cited.value}"):
+        data = site.get(f"{site.url}/textos/{cited.value}.json")
+        if sha256(data).hexdigest() != cited.value:
+            raise ValueError(cited.value)
+        text, kept = json.loads(data), ("id", "title", "end", "precision", *_FROZEN)
+        rows = {of: [{key: one.get(key) for key in kept} for one in text[of]] for of in ("key_actions", "milestones")}
+        fold.keep(name, json.dumps(rows | {"amendments": text.get("amendments", [])}))
+    return dict(json.loads(fold.recall(name)))
+
+
+def _list_stated(fold: Fold, thing: Thing) -> list[tuple[int, str]]:
+    """Return the entry of each amendment of a commitment, and the hash of what it changed."""
+    own = (one for one in fold.list_things(LIST) if one.subject == thing.key)
+    return sorted((word.index, word.value) for one in own if (word := _find_word(fold, one.key, "changes")))
+
+
+def _find_word(fold: Fold, amendment: str, field: str) -> Word | None:
+    return next((one for one in fold.words(LIST, amendment) if one.field == field), None)
+
+
+def _find_flaws(fold: Fold, thing: Thing, first: _Text, text: _Text) -> Iterator[Flaw]:
+    since, stated = thing.index, _list_stated(fold, thing)
+    told = {cited_hash(one): one for one in text.get("amendments", ())}
+    known = [*map(cited_hash, first.get("amendments", ())), *(cited for index, cited in stated if index > since)]
+    if known != list(told) or any(cited not in told for _index, cited in stated):
+        yield thing.key, "amendments", len({*known, *(cited for _index, cited in stated)}), len(told)
+        return
+    parts, ends = _read_parts(first), _read_ends(text) | _read_ends(first)
+    for index, one in ((index, told[cited]) for index, cited in stated if index > since):
+        yield from _hold_standing(fold, one, index, {key: ends[key] for key in parts if key in ends})
+        parts = {key: said for key, said in parts.items() if key not in one["dropped"]}
+        parts |= {key: {"weight": None} for key in one["added"]}
+        for weight in one["weights"]:
+            if weight["id"] in parts:
+                parts[weight["id"]]["weight"] = weight["now"]
+    now = _read_parts(text)
+    for key in {**parts, **now}:
+        if key not in parts or key not in now:
+            yield key, "is_owed", key in parts, key in now
+        else:
+            yield from ((key, name, was, now[key][name]) for name, was in parts[key].items() if was != now[key][name])
+
+
+def _hold_standing(fold: Fold, amendment: _Text, index: int, ends: Mapping[str, str | None]) -> Iterator[Flaw]:
+    """Yield what was surely pending or late at an amendment that does not say so: no fact has touched it since."""
+    at = _find_word(fold, amendment["id"], "decided_at")
+    if at is None or canonical_text(at.value) != canonical_text(amendment["at"]):
+        yield "", "at", at and at.value, amendment["at"]
+        return
+    yesterday = (date.fromisoformat(at.value[:10]) - timedelta(days=1)).isoformat()  # past, wherever the place is
+    for key, end in () if fold.is_sequel else ends.items():
+        status, first = (fold.plain_word(key, name) for name in ("status", "first_ends_on"))
+        is_silent = status is None or (status.value == "not-started" and not _is_reported(fold, key))
+        if status and not is_silent and (status.index > index or status.value == "finished"):
+            continue
+        if key in amendment["dropped"] and key not in amendment["pending"]:
+            yield key, "was_pending", True, False
+        is_open = status is None or status.value != "claim"
+        due = first.value if first else None if fold.thing("moves", f"{key} 1") else end
+        if is_open and due and due < yesterday and key not in amendment["late"]:
+            yield key, "was_late", True, False
+
+
+def _is_reported(fold: Fold, key: str) -> bool:
+    since = fold.plain_word(key, "since")
+    return bool(since and since.value)
+
+
+def _read_parts(text: _Text) -> dict[str, dict[str, Any]]:
+    return {one["id"]: {name: one.get(name) for name in _FROZEN} for one in (*text["key_actions"], *text["milestones"])}
+
+
+def _read_ends(text: _Text) -> dict[str, str | None]:
+    """Return the last day of each milestone of a text, dropped or not."""
+    above = {one["id"]: one for one in text["key_actions"]}
+    found = {one["id"]: one["ends_on"] for one in text.get("dropped", ())}
+    for one in text["milestones"]:
+        dated = one if one["end"] else above.get(one["key_action"], one)
+        end = dated["end"] and date.fromisoformat(dated["end"])
+        is_month = end and dated["precision"] == Precision.MONTH
+        found[one["id"]] = last_day(end.year, end.month).isoformat() if is_month else dated["end"]
+    return found
