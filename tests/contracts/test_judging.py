@@ -120,7 +120,7 @@ def _evaluation(world: SimpleNamespace, at: datetime) -> Ask:
     values = {"title": "Piloto", "thing": "El laboratorio", "starts_on": at.date(), "ends_on": at.date()}
     by: dict[str, Any] = {"actor": world.coordination, "at": at}
     made = evaluations.draft_evaluation(commitment=world.lab, values=values, criteria=[{"name": "Utilidad"}], **by)
-    opened = evaluations.open_evaluation(evaluation=made, **by)
+    opened = evaluations.WORKFLOW.publish(item=made, **by)
     return lambda actor: evaluation_policies.can_score_evaluation(actor, opened)
 
 

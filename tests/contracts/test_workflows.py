@@ -37,6 +37,10 @@ def find_workflows(resolver: URLResolver) -> Iterator[Workflow]:
 WORKFLOWS = list(dict.fromkeys(find_workflows(get_resolver())))
 
 
+def has_drafts(flow: Workflow) -> bool:
+    return hasattr(flow, "drafted")
+
+
 def each(condition=lambda flow: True):
     chosen = [one for one in WORKFLOWS if condition(one)]
     return pytest.mark.parametrize("flow", chosen, ids=[type(one).__name__ for one in chosen])
@@ -86,7 +90,7 @@ def test_every_workflow_has_its_pages() -> None:
     assert [one for one in kinds if not any(isinstance(flow, one) for flow in WORKFLOWS)] == []
 
 
-@each()
+@each(has_drafts)
 def test_a_draft_is_private_until_it_is_published_once(standing: SimpleNamespace, flow: Workflow) -> None:
     keeper = Keeper(standing, flow, "publish", is_public=False)
     url = keeper.item.get_absolute_url()
@@ -108,7 +112,7 @@ def test_a_draft_is_private_until_it_is_published_once(standing: SimpleNamespace
 
 
 @pytest.mark.postgres
-@each()
+@each(has_drafts)
 def test_a_draft_is_deleted_after_a_question_and_whoever_comes_late_is_told(
     standing: SimpleNamespace, flow: Workflow
 ) -> None:
@@ -148,7 +152,7 @@ def test_withdrawing_asks_first_and_the_page_says_why(standing: SimpleNamespace,
     assert "Se capturó dos veces." in keeper.read_page(Client())
     offered = keeper.read_page()
     assert url not in offered
-    assert (keeper.item.get_step_url("publish") in offered) == flow.is_restorable
+    assert (has_drafts(flow) and keeper.item.get_step_url("publish") in offered) == flow.is_restorable
 
 
 @pytest.mark.postgres

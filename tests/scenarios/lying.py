@@ -12,6 +12,7 @@ from tequio.catalogue.tests import worlds as catalogue
 from tequio.catalogue.tests import worlds_shelf as shelves
 from tequio.consultations import actions as consulting
 from tequio.consultations.clarity import actions as rating
+from tequio.consultations.deliveries import actions as delivering
 from tequio.consultations.priorities import actions as ranking
 from tequio.consultations.proposals import actions as proposing
 from tequio.consultations.tests import worlds as calls
@@ -35,6 +36,7 @@ from tequio.reports import actions as issuing
 from tequio.reports.tests import worlds as reports
 from tequio.tracking import actions as following
 from tequio.tracking import queries
+from tequio.tracking.evaluations import actions as evaluating
 from tequio.tracking.formats import actions as formats
 from tequio.tracking.tests import worlds
 from tequio.training.actions import CYCLE_WORKFLOW
@@ -113,6 +115,9 @@ def _consult(world: SimpleNamespace, at: datetime) -> None:
         slip = consulting.WORKFLOW.withdraw(item=calls.published(world, at, title=title), reason="Se repetía.", **by)
     consulting.WORKFLOW.restore(item=slip, reason="No se repetía.", **by)
     joining.WORKFLOW.withdraw(item=world.appeal_unanswered, reason="Se repetía.", **by)
+    rating.WORKFLOW.withdraw(item=world.clarity_survey_unused, reason="Se repetía.", **by)
+    delivering.WORKFLOW.withdraw(item=world.programme_unused, reason="Se repetía.", **by)
+    evaluating.WORKFLOW.withdraw(item=world.evaluation_unscored, reason="Se repetía.", **by)
     proposing.separate_proposal(proposal=world.offered_twin, **by)
     ranked = ranking.WORKFLOW.publish(item=calls.ranking(world, at, {"Aire": (5, 2, 5), "Luz": (1, 1, 1)}), **by)
     world.ranking_withdrawn = ranking.WORKFLOW.withdraw(item=ranked, reason="Faltó un tema.", **by)

@@ -107,7 +107,7 @@ def tell_world() -> SimpleNamespace:
     amend_commitment(commitment=world.lab, kind="drop", milestone=world.dropped, reason="Ya existe.", **by)
     said = {"title": "Evaluación del piloto", "thing": "El piloto", "starts_on": AT.date(), "ends_on": AT.date()}
     made = evaluations.draft_evaluation(commitment=world.lab, values=said, criteria=[{"name": "Utilidad"}], **by)
-    evaluations.open_evaluation(evaluation=made, **by)
+    evaluations.WORKFLOW.publish(item=made, **by)
     world.read_only, world.evaluation = made.get_absolute_url(), made.urn
     world.session = bodies.called(bodies.secretariat(world, AT, seats=3), AT).get_absolute_url()
     return world

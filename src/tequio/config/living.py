@@ -157,7 +157,7 @@ class Living:
             criteria=[{"name": name, "explanation": why} for name, why in told["criteria"]],
             **who,
         )
-        made = evaluations.open_evaluation(evaluation=made, **who)
+        made = evaluations.WORKFLOW.publish(item=made, **who)
         for office, scores, comment in told["scores"]:
             given = {order: (score, "") for order, score in enumerate(scores, start=1)}
             officer = {"actor": self.people_of[office], "at": who["at"]}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime
+from typing import ClassVar
 
 from django.db import models
 from django.urls import reverse
@@ -41,7 +42,7 @@ class Body(Publishable):
     is_public = models.BooleanField(default=False)
     # Why it changed since it is public: [{on, of, reason}]; `of` is the label of a seat, or empty.
     changes = models.JSONField(default=list, blank=True)
-    reason = ""  # type: ignore[assignment]  # `changes` holds them all
+    reason = ""  # `changes` holds them all
 
     quorum = models.CharField(max_length=16, choices=Threshold.choices, default=Threshold.MAJORITY)
     second_quorum = models.CharField(max_length=16, choices=Threshold.choices, default=Threshold.THIRD)
@@ -63,6 +64,8 @@ class Body(Publishable):
     most_renewals = models.PositiveSmallIntegerField(null=True, blank=True)
     renewal_conditions = models.CharField(max_length=LONGEST_LINE, blank=True)
 
+    objects: ClassVar[models.Manager[Body]]
+
     class Meta:
         ordering = ["name", "pk"]
 
@@ -82,7 +85,7 @@ class Body(Publishable):
         return make_slug(self.name) or "organo"
 
     @property
-    def state(self) -> str:  # type: ignore[override]
+    def state(self) -> str:
         return Publicity.PUBLISHED if self.is_public else Publicity.DRAFT
 
     @state.setter

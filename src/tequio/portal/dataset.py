@@ -28,6 +28,8 @@ from tequio.catalogue.events.datasets import DatasetWithdrawn
 from tequio.catalogue.events.versions import VersionErased, VersionWithdrawn
 from tequio.catalogue.inventory.events import LineWithdrawn
 from tequio.catalogue.planning.events import PublicationPlanWithdrawn
+from tequio.consultations.clarity.events import ClaritySurveyWithdrawn
+from tequio.consultations.deliveries.events import ProgrammeWithdrawn
 from tequio.consultations.events import CallWithdrawn
 from tequio.consultations.priorities.events import RankingWithdrawn
 from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden
@@ -80,7 +82,7 @@ TAKEN_BACK = (
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
-    AppealWithdrawn, CallWithdrawn,
+    AppealWithdrawn, CallWithdrawn, ProgrammeWithdrawn, ClaritySurveyWithdrawn,
     ReportWithdrawn, RequestReportWithdrawn, ScanRemoved,
     VersionErased, VersionWithdrawn, BriefWithdrawn, DiagnosisWithdrawn,
 )  # fmt: skip

@@ -11,19 +11,44 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.clarity import policies
-from tequio.consultations.clarity.events import ClarityRated, ClaritySurveyPublished
+from tequio.consultations.clarity.events import ClarityRated, ClaritySurveyPublished, ClaritySurveyWithdrawn
 from tequio.consultations.clarity.models import ClaritySurvey
 from tequio.consultations.clarity.vocab import Channel, Quality, Rating
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.people.models import Institution
 from tequio.people.policies import can_act_for
 from tequio.questionnaires.queries import rules_of
 from tequio.record.actions import audit, record
+
+
+class ClaritySurveyWorkflow(Workflow[ClaritySurvey]):
+    """How a survey that was published by mistake is withdrawn. It has no draft."""
+
+    model = ClaritySurvey
+    published, withdrawn = ClaritySurveyPublished, ClaritySurveyWithdrawn
+
+    def can_keep(self, actor: Actor, item: ClaritySurvey) -> Decision:
+        return can_act_for(actor, item.answerer)
+
+    def can_withdraw(self, actor: Actor, item: ClaritySurvey) -> Decision:
+        if item.readers:
+            return no(_("It has results, so it stays: close it instead."))
+        return super().can_withdraw(actor, item)
+
+    def lock(self, item: ClaritySurvey) -> ClaritySurvey:
+        return lock_row(ClaritySurvey.objects.select_related("jurisdiction", "institution"), item.pk)
+
+    def prepare(self, item: ClaritySurvey, step: str, actor: Actor, at: datetime) -> None:
+        item.is_open = False
+
+
+WORKFLOW = ClaritySurveyWorkflow()
 
 
 @transaction.atomic
@@ -38,7 +63,7 @@ def publish_survey(
     at: datetime,
 ) -> ClaritySurvey:
     """Open the survey of a text; or correct, close or reopen it."""
-    kept = _lock_survey(survey) if survey else ClaritySurvey(institution=institution)
+    kept = WORKFLOW.lock(survey) if survey else ClaritySurvey(institution=institution)
     require(policies.can_change_survey(actor, kept))
     if institution.current_id != kept.institution.current_id:
         require(can_act_for(actor, institution))
@@ -64,7 +89,7 @@ def rate_clarity(
     *, survey: ClaritySurvey, ratings: Mapping[str, str], channel: str = Channel.WEB, actor: Actor, at: datetime
 ) -> None:
     """Add a reader's three answers to the sums. Everybody sees them move by steps, so that no single one shows."""
-    survey = _lock_survey(survey)
+    survey = WORKFLOW.lock(survey)
     require(policies.can_rate_clarity(actor, survey))
     for quality in Quality.values:
         if ratings.get(quality) not in Rating.values:
@@ -80,8 +105,3 @@ def rate_clarity(
         survey.told = survey.counts
     survey.save()
     audit(ClarityRated(tenant=survey.jurisdiction.urn, subject=survey.urn), actor=actor, at=at)
-
-
-def _lock_survey(survey: ClaritySurvey) -> ClaritySurvey:
-    related = ClaritySurvey.objects.select_related("jurisdiction", "institution")
-    return lock_row(related, survey.pk)

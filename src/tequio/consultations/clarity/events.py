@@ -31,6 +31,17 @@ class ClaritySurveyPublished(Fact):
     is_open: bool
 
 
+class ClaritySurveyWithdrawn(Fact):
+    """A survey without results left the lists; its page stays, with the reason that `why` is the SHA-256 of."""
+
+    name = "consultations.clarity-survey-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s withdrew a survey of plain language that had no results.")
+    shown = (Shown("ratings", is_listed=False),)
+
+    why: str
+
+
 class ClarityRated(Trace):
     """A reader answered; what they said is not noted."""
 

@@ -41,7 +41,7 @@ CLARITY_SURVEYS = PublicList(
     title=_("Surveys of plain language"),
     lede=_("Whether readers find what institutions write clear, simple and direct."),
     empty=_("Anybody with a role can open a three-question survey here, and put it on their institution's pages."),
-    rows=queries.all_surveys,
+    rows=queries.listed_surveys,
     columns=(
         Column("survey", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
         Column("title", _("Document or site that readers rate")),

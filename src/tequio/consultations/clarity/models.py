@@ -2,23 +2,27 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
+
 from django.db import models
 from django.urls import reverse
 
 from tequio.consultations.clarity.events import SurveyPassedOn
-from tequio.kit import ids, secret
-from tequio.people.models import Inheritable, Institution, Jurisdiction
-from tequio.record import queries as record
+from tequio.kit import secret
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable
+from tequio.people.vocab import Publicity
 from tequio.web.ways import Link
 
 
-class ClaritySurvey(Inheritable):
+class ClaritySurvey(Publishable, Inheritable):
     """The three questions about one document or site."""
 
     PASSED = SurveyPassedOn
+    ROUTE = "consultations:{}_clarity"
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
+    state = models.CharField(max_length=10, choices=Publicity.choices, default=Publicity.PUBLISHED)
+    revision = 0  # its changes are not counted
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="clarity_surveys")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="+")
     title = models.CharField(max_length=160)
@@ -27,6 +31,8 @@ class ClaritySurvey(Inheritable):
     # {readers|clear:yes|channel:web|quarter:2020-1|plain:2020-1: how many}: as it stands, and as of its last step.
     counts = models.JSONField(default=dict)
     told = models.JSONField(default=dict)
+
+    objects: ClassVar[models.Manager[ClaritySurvey]]
 
     class Meta:
         ordering = ["title", "pk"]
@@ -47,8 +53,8 @@ class ClaritySurvey(Inheritable):
         return Link(self.title, self.url_of("edit_clarity"))
 
     @property
-    def urn(self) -> str:
-        return record.urn("clarity-survey", self.public_id)
+    def urn_kind(self) -> str:
+        return "clarity-survey"
 
     @property
     def readers(self) -> int:

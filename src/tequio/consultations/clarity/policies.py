@@ -12,7 +12,7 @@ from tequio.people.policies import can_act_for
 
 def can_change_survey(actor: Actor, survey: ClaritySurvey) -> Decision:
     """Open, correct and close it: its institution and the coordination."""
-    return can_act_for(actor, survey.answerer)
+    return survey.is_changeable and can_act_for(actor, survey.answerer)
 
 
 def can_rate_clarity(actor: Actor, survey: ClaritySurvey) -> Decision:

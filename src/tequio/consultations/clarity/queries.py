@@ -13,6 +13,7 @@ from tequio.consultations.clarity.vocab import Quality, Rating
 from tequio.kit.bounds import Bounds, bound_count, bound_shares
 from tequio.kit.suppression import round_count
 from tequio.kit.urn import parse
+from tequio.people.vocab import Publicity
 from tequio.questionnaires.queries import with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
@@ -32,6 +33,11 @@ class Quarter:
 def all_surveys() -> QuerySet[ClaritySurvey]:
     """Return every survey: each is public from its first day."""
     return with_least(ClaritySurvey.objects.select_related("jurisdiction", "institution__jurisdiction"))
+
+
+def listed_surveys() -> QuerySet[ClaritySurvey]:
+    """Return those that were not withdrawn."""
+    return all_surveys().filter(state=Publicity.PUBLISHED)
 
 
 def tell_count(survey: Any, name: str) -> int | None:

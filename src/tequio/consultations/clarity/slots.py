@@ -23,7 +23,7 @@ from tequio.web.process import say_effort
 def fill() -> None:
     """Speak in the slots below."""
     record.resolvers.add(queries.resolve_urns)
-    finding.add_rows("clarity-survey", CLARITY_SURVEYS.title, queries.all_surveys, "institution.name", rank=7)
+    finding.add_rows("clarity-survey", CLARITY_SURVEYS.title, queries.listed_surveys, "institution.name", rank=7)
     dictionaries.add(lambda: CLARITY_SURVEYS.fields)
     open_tables.add(lambda: [CLARITY_SURVEYS.open_table(part="consultations")])
     citations.add(lambda: [Citation(ClaritySurvey.objects.all(), "address")])

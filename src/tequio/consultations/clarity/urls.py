@@ -16,5 +16,6 @@ urlpatterns: list[URLPattern] = [
     path("<slug:jurisdiction>/encuestas-de-lenguaje/nueva/", views.write_survey, name="add_clarity"),
     re_path(rf"{_ONE}/$", views.show_survey, name="clarity"),
     re_path(rf"{_ONE}/editar/$", views.write_survey, name="edit_clarity"),
+    re_path(rf"{_ONE}/retirar/$", views.PAGES.withdraw, name="withdraw_clarity"),
     re_path(rf"{_ONE}/responder/$", views.rate_text, name="rate_clarity"),
 ]

@@ -32,6 +32,7 @@ from tequio.web.bars import Bar, make_rounded_bars
 from tequio.web.forms import posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 
 
 @require_safe
@@ -53,6 +54,7 @@ def show_survey(request: Request, public_id: str) -> HttpResponse:
         code=format_html(frame, address, _("Survey of plain language"), vocab.FRAME_HEIGHT),
         for_networks=f"{address}?canal={vocab.FROM_NETWORKS}",
         may_change=policies.can_change_survey(request.actor, survey),
+        buttons=PAGES.offer(request, survey),
         mark=record.about(survey.urn),
     )
 
@@ -118,3 +120,6 @@ def _draw_sums(survey: Any, name: str, words: type[Rating | Channel]) -> list[Ba
 
 def _find_survey(request: Request, public_id: str) -> ClaritySurvey:
     return get_object_or_404(queries.all_surveys(), jurisdiction=request.jurisdiction, public_id=public_id)
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, _find_survey, "jurisdiction")

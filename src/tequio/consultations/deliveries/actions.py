@@ -17,6 +17,7 @@ from tequio.consultations.deliveries.events import (
     DeliveriesStated,
     DeliveryConfirmed,
     ProgrammePublished,
+    ProgrammeWithdrawn,
 )
 from tequio.consultations.deliveries.models import Delivery, DeliveryComment, Programme
 from tequio.consultations.deliveries.vocab import Outcome
@@ -24,13 +25,38 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.ids import CROCKFORD
 from tequio.kit.locking import lock_row, reload_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.people.models import Institution
 from tequio.people.policies import can_act_for
 from tequio.questionnaires.queries import rules_of
 from tequio.record.actions import audit, record
+
+
+class ProgrammeWorkflow(Workflow[Programme]):
+    """How a programme that was published by mistake is withdrawn. It has no draft."""
+
+    model = Programme
+    published, withdrawn = ProgrammePublished, ProgrammeWithdrawn
+
+    def can_keep(self, actor: Actor, item: Programme) -> Decision:
+        return can_act_for(actor, item.answerer)
+
+    def can_withdraw(self, actor: Actor, item: Programme) -> Decision:
+        if item.deliveries_stated:
+            return no(_("It has deliveries, so it stays: correct it, or bring its last day forward."))
+        return super().can_withdraw(actor, item)
+
+    def lock(self, item: Programme) -> Programme:
+        return _lock_programme(item.pk)
+
+    def prepare(self, item: Programme, step: str, actor: Actor, at: datetime) -> None:
+        item.is_erased = True  # it holds nothing, so nothing waits to be erased or passed on
+
+
+WORKFLOW = ProgrammeWorkflow()
 
 
 @transaction.atomic

@@ -33,6 +33,17 @@ class ProgrammePublished(Fact):
     closes_on: date
 
 
+class ProgrammeWithdrawn(Fact):
+    """A programme without deliveries left the lists; its page stays, with the reason that `why` is the SHA-256 of."""
+
+    name = "consultations.programme-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s withdrew a programme that had no deliveries.")
+    shown = (Shown("programmes", is_listed=False),)
+
+    why: str
+
+
 class DeliveriesStated(Fact):
     """How many deliveries the institution says that it made, in all."""
 

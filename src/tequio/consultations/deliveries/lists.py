@@ -32,7 +32,7 @@ PROGRAMMES = PublicList(
         "Whether the aid that institutions say they delivered arrived, according to those who should have received it."
     ),
     empty=_("Programmes whose beneficiaries are asked will be here, with totals only."),
-    rows=queries.all_programmes,
+    rows=queries.listed_programmes,
     columns=(
         Column("programme", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
         Column("title", _("Programme and round")),

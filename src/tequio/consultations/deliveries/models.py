@@ -3,26 +3,29 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
+from typing import ClassVar
 
 from django.db import models
 from django.urls import reverse
 
 from tequio.consultations.deliveries.events import ProgrammePassedOn
 from tequio.consultations.deliveries.vocab import CODE_LENGTH, KEPT_DAYS, LONGEST_FOLIO, Outcome
-from tequio.kit import ids, secret
+from tequio.kit import secret
 from tequio.kit.suppression import LEAST
-from tequio.people.models import Inheritable, Institution, Jurisdiction
-from tequio.record import queries as record
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable
+from tequio.people.vocab import Publicity
 from tequio.web.ways import Link
 
 
-class Programme(Inheritable):
+class Programme(Publishable, Inheritable):
     """A round of support that an institution says it delivered."""
 
     PASSED = ProgrammePassedOn
+    ROUTE = "consultations:{}_programme"
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     salt = models.CharField(max_length=43, default=secret.make, editable=False)  # decides how its counts are rounded
+    state = models.CharField(max_length=10, choices=Publicity.choices, default=Publicity.PUBLISHED)
+    revision = 0  # its changes are not counted
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="programmes")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="+")
     title = models.CharField(max_length=160)
@@ -34,6 +37,8 @@ class Programme(Inheritable):
     told = models.JSONField(default=dict)
     untold = models.PositiveSmallIntegerField(default=0)
     is_erased = models.BooleanField(default=False)
+
+    objects: ClassVar[models.Manager[Programme]]
 
     class Meta:
         ordering = ["-closes_on", "-pk"]
@@ -52,10 +57,6 @@ class Programme(Inheritable):
     def edit_link(self) -> Link:
         """The page where it is changed."""
         return Link(self.title, self.get_absolute_url() if self.is_erased else self.url_of("edit_programme"))
-
-    @property
-    def urn(self) -> str:
-        return record.urn("programme", self.public_id)
 
     @property
     def answered(self) -> int:

@@ -14,7 +14,7 @@ from tequio.people.policies import can_act_for
 
 def can_keep_programme(actor: Actor, programme: Programme) -> Decision:
     """Change it, add deliveries, take their codes and read comments: its institution and the coordination."""
-    allowed = can_act_for(actor, programme.answerer)
+    allowed = programme.is_changeable and can_act_for(actor, programme.answerer)
     if allowed and programme.is_erased:
         return no(_("Its folios and comments were erased: only the totals remain."))
     return allowed
@@ -22,7 +22,8 @@ def can_keep_programme(actor: Actor, programme: Programme) -> Decision:
 
 def can_confirm_delivery(actor: Actor, programme: Programme, *, on: date) -> Decision:
     """Answer: whoever holds a code, until the last day."""
-    return YES if on <= programme.closes_on else no(_("The time to answer about this delivery is over."))
+    is_open = programme.stands and on <= programme.closes_on
+    return YES if is_open else no(_("The time to answer about this delivery is over."))
 
 
 def can_erase_deliveries(actor: Actor, programme: Programme, *, on: date) -> Decision:

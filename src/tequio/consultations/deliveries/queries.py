@@ -13,6 +13,7 @@ from tequio.kit.bounds import Bounds, bound_count, bound_share
 from tequio.kit.suppression import round_count
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
+from tequio.people.vocab import Publicity
 from tequio.questionnaires.queries import with_least
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
@@ -24,6 +25,11 @@ _MISREAD = str.maketrans("oil", "011")  # as Crockford's base32 reads them
 def all_programmes() -> QuerySet[Programme]:
     """Return every programme: each is public from its first day."""
     return with_least(Programme.objects.select_related("jurisdiction", "institution__jurisdiction"))
+
+
+def listed_programmes() -> QuerySet[Programme]:
+    """Return those that were not withdrawn."""
+    return all_programmes().filter(state=Publicity.PUBLISHED)
 
 
 def tell_outcome(programme: Any, outcome: Outcome) -> int | None:

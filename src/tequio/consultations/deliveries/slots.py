@@ -25,7 +25,7 @@ def fill() -> None:
     finding.add_rows(
         "programme",
         PROGRAMMES.title,
-        queries.all_programmes,
+        queries.listed_programmes,
         "support",
         "institution.name",
         open_until=lambda one: one.closes_on,

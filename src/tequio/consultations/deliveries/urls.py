@@ -17,6 +17,7 @@ urlpatterns: list[URLPattern] = [
     path("<slug:jurisdiction>/entregas/confirmar/", views.confirm_delivery, name="confirm_delivery"),
     re_path(rf"{_ONE}/$", views.show_programme, name="programme"),
     re_path(rf"{_ONE}/editar/$", views.write_programme, name="edit_programme"),
+    re_path(rf"{_ONE}/retirar/$", views.PAGES.withdraw, name="withdraw_programme"),
     re_path(rf"{_ONE}/folios/$", views.add_deliveries, name="add_deliveries"),
     re_path(rf"{_ONE}/codigos\.csv$", views.download_codes, name="delivery_codes"),
     re_path(rf"{_ONE}/comentarios/$", views.list_comments, name="delivery_comments"),

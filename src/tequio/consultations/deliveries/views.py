@@ -28,6 +28,7 @@ from tequio.web.forms import posted
 from tequio.web.lists import Column, describe_columns
 from tequio.web.page import keep_private, page
 from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 _CODES = (
@@ -50,6 +51,7 @@ def show_programme(request: Request, public_id: str) -> HttpResponse:
         rate=queries.bound_rate(programme),
         is_open=policies.can_confirm_delivery(request.actor, programme, on=request.jurisdiction.day_of(now())),
         may_keep=policies.can_keep_programme(request.actor, programme),
+        buttons=PAGES.offer(request, programme),
         mark=record.about(programme.urn),
     )
 
@@ -137,3 +139,6 @@ def _find_own_programme(request: Request, public_id: str) -> Programme:
     programme = _find_programme(request, public_id)
     require(policies.can_keep_programme(request.actor, programme))
     return programme
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, _find_programme, "jurisdiction")

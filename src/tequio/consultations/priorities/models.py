@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
+
 from django.db import models
 from django.urls import reverse
 
@@ -28,8 +30,10 @@ class Ranking(Publishable):
     # {factor: how many times its score is multiplied}.
     weights = models.JSONField(default=dict)
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
-    revision = 0  # type: ignore[assignment]  # it is never corrected
+    revision = 0  # it is never corrected
     published_on = models.DateField(null=True, blank=True)
+
+    objects: ClassVar[models.Manager[Ranking]]
 
     class Meta:
         ordering = ["-published_on", "-pk"]

@@ -16,6 +16,8 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     worlds.stand_results(world, at)
     world.clarity_survey = worlds_sums.rated_survey(world, at)
     world.programme = worlds_sums.confirmed_programme(world, at)
+    world.clarity_survey_unused = worlds_sums.rated_survey(world, at, readers=0)
+    world.programme_unused = worlds_sums.confirmed_programme(world, at, folios=0, answers=())
     worlds_proposals.stand(world, at)
     met = {"gathering": world.forum, "actor": world.coordination, "at": at}
     world.table_origin = cocreation.link_origin(commitment=world.lab, table=world.work_table, **met)

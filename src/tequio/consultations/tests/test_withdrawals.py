@@ -1,4 +1,4 @@
-"""A call that was published by mistake…"""
+"""A call, a survey or a programme that was published by mistake…"""
 
 from __future__ import annotations
 
@@ -9,7 +9,9 @@ import pytest
 from django.test import Client
 
 from tequio.consultations import actions, queries
-from tequio.consultations.tests import worlds
+from tequio.consultations.clarity import actions as clarity
+from tequio.consultations.deliveries import actions as deliveries
+from tequio.consultations.tests import worlds, worlds_sums
 from tequio.contributions.actions import submit_contribution
 from tequio.kit import clock
 from tequio.people.tests.worlds import STRANGER
@@ -57,3 +59,25 @@ def test_returns_as_it_was_even_if_it_is_over(here: Any, at: datetime) -> None:
     call = actions.WORKFLOW.restore(item=call, reason="No.", actor=here.coordination, at=at + timedelta(days=9))
 
     assert (call.state, queries.write_text(call)) == ("closed", before)
+
+
+def test_is_withdrawn_only_while_it_has_no_results_or_deliveries(here: Any, at: datetime) -> None:
+    for flow, used in (
+        (clarity.WORKFLOW, worlds_sums.rated_survey(here, at)),
+        (deliveries.WORKFLOW, worlds_sums.confirmed_programme(here, at, answers=())),
+    ):
+        with denied("so it stays"):
+            flow.withdraw(item=used, reason="Se repetía.", **here.by)
+    survey, programme = worlds_sums.rated_survey(here, at, 0), worlds_sums.confirmed_programme(here, at, 0, ())
+
+    clarity.WORKFLOW.withdraw(item=survey, reason="Se repetía.", **here.by)
+    deliveries.WORKFLOW.withdraw(item=programme, reason="Se repetía.", **here.by)
+
+    assert survey.public_id not in Client().get("/api/v1/ratings").text
+    assert programme.public_id not in Client().get("/api/v1/programmes").text
+    with denied("closed"):
+        clarity.rate_clarity(survey=survey, ratings=worlds_sums.YES, actor=STRANGER, at=at)
+    with denied("was withdrawn"):
+        clarity.publish_survey(survey=survey, institution=survey.institution, title="Otra", **here.by)
+    with denied("was withdrawn"):
+        deliveries.state_deliveries(programme=programme, folios=["F-1"], **here.by)

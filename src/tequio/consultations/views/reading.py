@@ -58,7 +58,6 @@ def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
         bars=_draw_needs(call.results, told.get("turnout"))[:_ON_PAGE],
         waiting=waiting[:_ON_PAGE],
         more_waiting=len(waiting[_ON_PAGE:]),
-        is_ahead=told["stage"] in (Stage.DRAFT, Stage.COMING, Stage.OPEN),
         buttons=PAGES.offer(request, call),
         may_keep=policies.can_keep_consultations(request.actor, request.jurisdiction),
         may_extend=policies.can_extend_consultation(request.actor, call),
@@ -120,7 +119,7 @@ def _tell_call(call: Consultation, at: datetime) -> dict[str, Any]:
     """Return what its page and its report both say."""
     today = call.jurisdiction.day_of(at)
     stage = call.stage_on(today)
-    told = {"call": call, "stage": stage}
+    told = {"call": call, "stage": stage, "is_ahead": stage in (Stage.DRAFT, Stage.COMING, Stage.OPEN)}
     if not call.is_public:
         return told
     (turnout,), sums = queries.count_turnouts([call]), queries.read_public_sums(call)

@@ -47,7 +47,9 @@ class Reform(OfBody):
     state = models.CharField(max_length=10, choices=ReformState.choices, default=ReformState.STUDY)
     is_public = models.BooleanField(default=False)
     changed_on = models.DateField()
-    reason = ""  # type: ignore[assignment]  # it is work under way: its changes have none
+    reason = ""  # it is work under way: its changes have none
+
+    objects: ClassVar[models.Manager[Reform]]
 
     class Meta:
         ordering = ["-pk"]

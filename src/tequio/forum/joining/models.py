@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, timedelta
+from typing import ClassVar
 
 from django.db import models
 from django.urls import reverse
@@ -27,6 +28,8 @@ class Appeal(Publishable):
     legal_basis = models.TextField(blank=True)
     # The last day of its form; without one it stays open.
     closes_on = models.DateField(null=True, blank=True)
+
+    objects: ClassVar[models.Manager[Appeal]]
 
     class Meta:
         ordering = ["-pk"]

@@ -66,7 +66,7 @@ def evaluate_pilot(
     made = evaluations.draft_evaluation(commitment=commitment, values=values, criteria=rows, actor=actor, at=at)
     if not leads_on(made.get_absolute_url()):
         raise Refused(None, _("Evaluations are not used here: turn on that part of the site first."))
-    pilot.evaluation = evaluations.open_evaluation(evaluation=made, actor=actor, at=at)
+    pilot.evaluation = evaluations.WORKFLOW.publish(item=made, actor=actor, at=at)
     record(events.PilotPutToEvaluation(**_save_and_cite(pilot), evaluation=made.urn), actor=actor, at=at)
     return pilot
 

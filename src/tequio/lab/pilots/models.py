@@ -82,7 +82,8 @@ class Pilot(WorkKind):
         """Its evaluation, which is public as long as the commitment is that it belongs to."""
         from tequio.tracking.queries import is_public
 
-        return self.evaluation if self.evaluation and is_public(self.evaluation.commitment) else None
+        held = self.evaluation
+        return held if held and held.stands and is_public(held.commitment) else None
 
     def was_evaluated(self) -> bool:
         """Tell whether three sectors judged it in public, even in a place that asks fewer of other evaluations."""

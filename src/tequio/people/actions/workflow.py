@@ -35,7 +35,7 @@ class Workflow(Generic[T]):
     """
 
     model: type[T]
-    drafted: ClassVar[type[Trace]]
+    drafted: ClassVar[type[Trace]]  # without it and the next, an action of its own publishes it at once
     deleted: ClassVar[type[Trace]]
     published: ClassVar[type[Fact]]
     corrected: ClassVar[type[Fact] | None] = None  # without it, what is public stays as it is

@@ -273,7 +273,7 @@ def test_an_evaluation_is_found_by_its_findings_once_it_is_published(world: Simp
         criteria=[{"name": "Utilidad"}],
         **by,
     )
-    following.open_evaluation(evaluation=one, **by)
+    following.WORKFLOW.publish(item=one, **by)
     following.score_evaluation(evaluation=one, scores={1: (4, "")}, **by)
     worker.drain()
     assert not find("manglar").rows

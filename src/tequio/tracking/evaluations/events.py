@@ -92,6 +92,18 @@ class EvaluationScored(Fact):
     scores: str
 
 
+class EvaluationWithdrawn(Fact):
+    """An open evaluation will have no report; its page stays, with the reason that `why` is the SHA-256 of."""
+
+    name = "tracking.evaluation-withdrawn"
+    topic = Topic.ASSESSMENTS
+    sentence = _("%(actor)s withdrew an evaluation that had no report.")
+    shown = ()
+
+    evaluation: str
+    why: str
+
+
 class EvaluationPublished(Fact):
     """The report is public, for ever; `text` is the SHA-256 of its JSON."""
 

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import secrets
 from fractions import Fraction
+from typing import Any, ClassVar
 
 from django.db import models
 from django.db.models import F, Q
@@ -12,7 +13,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.models import Gathering
 from tequio.kit import ids
-from tequio.people.models import Institution, Jurisdiction, Office, User
+from tequio.people.models import Institution, Jurisdiction, Office, Publishable, User
 from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -49,10 +50,11 @@ class EvaluationRules(models.Model):
         return f"{self.least_sectors}: {self.scale_from}–{self.scale_to}"
 
 
-class Evaluation(models.Model):
+class Evaluation(Publishable):
     """What several sectors say, on the same criteria, of one thing. Nobody reads the scores before it is published."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    PUBLISHED = EvaluationState.OPEN  # its criteria are public from then on
+
     commitment = models.ForeignKey(Commitment, on_delete=models.PROTECT, related_name="evaluations")
     title = models.CharField(_("title"), max_length=LONGEST_TITLE)
     thing = models.CharField(_("what is evaluated"), max_length=LONGEST_TITLE)
@@ -60,9 +62,10 @@ class Evaluation(models.Model):
     ends_on = models.DateField(_("last day"))
     findings = models.TextField(_("findings"), blank=True)
     state = models.CharField(max_length=10, choices=EvaluationState.choices, default=EvaluationState.DRAFT)
-    revision = models.PositiveIntegerField(default=0)
     opened_at = models.DateTimeField(null=True, blank=True)
     published_at = models.DateTimeField(null=True, blank=True)
+
+    objects: ClassVar[models.Manager[Evaluation]]
 
     class Meta:
         ordering = ["-ends_on", "-pk"]
@@ -74,14 +77,26 @@ class Evaluation(models.Model):
         return self.title
 
     def get_absolute_url(self) -> str:
+        return self._address("evaluation")
+
+    def get_step_url(self, step: str) -> str:
+        return self._address({"publish": "open", "change": "edit"}.get(step, step) + "_evaluation")
+
+    def _address(self, name: str) -> str:
         held = self.commitment
-        return reverse(
-            "tracking:evaluation", args=[held.plan.jurisdiction.slug, held.public_id, held.slug, self.public_id]
-        )
+        return reverse(f"tracking:{name}", args=[self.jurisdiction.slug, held.public_id, held.slug, self.public_id])
 
     @property
-    def urn(self) -> str:
-        return record.urn("evaluation", self.public_id)
+    def jurisdiction(self) -> Jurisdiction:  # type: ignore[override]
+        return self.commitment.plan.jurisdiction
+
+    @property
+    def envelope(self) -> dict[str, Any]:
+        return {"tenant": self.jurisdiction.urn, "subject": self.commitment.urn}
+
+    @property
+    def stands(self) -> bool:
+        return self.is_open or self.is_published
 
     @property
     def is_open(self) -> bool:

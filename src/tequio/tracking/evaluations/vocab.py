@@ -13,3 +13,4 @@ class EvaluationState(models.TextChoices):
     DRAFT = "draft", _("Draft")
     OPEN = "open", _("Open to its evaluators")
     PUBLISHED = "published", pgettext_lazy("evaluation", "Published")
+    WITHDRAWN = "withdrawn", _("Evaluation withdrawn")

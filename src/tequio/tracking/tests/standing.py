@@ -103,17 +103,18 @@ def _add_evaluations(world: SimpleNamespace, at: datetime) -> None:
     """Add an evaluation in each state."""
     by = {"actor": world.coordination, "at": at}
     day = at.date() - timedelta(days=3)
-    world.evaluation_draft, world.evaluation_open, world.evaluation = (
+    world.evaluation_draft, world.evaluation_open, world.evaluation, unscored = (
         evaluations.draft_evaluation(
             commitment=world.lab,
             values={"title": "Evaluación", "thing": "El piloto", "starts_on": day, "ends_on": day},
             criteria=[{"name": "Utilidad"}],
             **by,
         )
-        for _n in range(3)
+        for _n in range(4)
     )
+    world.evaluation_unscored = evaluations.WORKFLOW.publish(item=unscored, **by)
     for one in (world.evaluation_open, world.evaluation):
-        evaluations.open_evaluation(evaluation=one, **by)
+        evaluations.WORKFLOW.publish(item=one, **by)
         for who in (world.coordination, world.civil_society, world.monitoring):
             evaluations.score_evaluation(evaluation=one, scores={1: (4, "")}, actor=who, at=at)
     world.evaluation = evaluations.publish_evaluation(evaluation=world.evaluation, findings="Sirve.", **by)

@@ -50,7 +50,7 @@ def leaf(world):
 @pytest.fixture
 def evaluation(world, by):
     draft = evaluations.draft_evaluation(commitment=world.lab, values=PILOT, criteria=CRITERIA, **by)
-    return evaluations.open_evaluation(evaluation=draft, **by)
+    return evaluations.WORKFLOW.publish(item=draft, **by)
 
 
 def test_each_rule_of_a_place_has_its_bounds(world, by):

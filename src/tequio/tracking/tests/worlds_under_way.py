@@ -102,7 +102,7 @@ def _judge(world: SimpleNamespace, at: datetime) -> None:
     actions.answer_assessment(assessment=world.assessment, words="Gracias.", **world.by_liaison)
     criteria = [{"name": "Utilidad", "explanation": "Sirve."}]
     draft = evaluations.draft_evaluation(commitment=world.lab, values=PILOT, criteria=criteria, **world.by)
-    world.evaluation = evaluations.open_evaluation(evaluation=draft, **world.by)
+    world.evaluation = evaluations.WORKFLOW.publish(item=draft, **world.by)
     world.evaluator = evaluations.score_evaluation(
         evaluation=draft, scores={1: (4, "Se usa.")}, comment="Bien.", actor=world.monitoring, at=at
     )

@@ -98,7 +98,7 @@ class WorkflowPages:
             says_why and flow.is_restorable,
         )
         lede = _("It leaves the public lists. Its page stays, and says that it was withdrawn.")
-        if any(one.is_listed for one in flow.withdrawn.shown):
+        if not any(one.is_listed is False for one in flow.withdrawn.shown):
             lede = _("Its page stays, with the reason.")
         lede += " " + (_("You can publish it again later.") if returns else _("This cannot be undone."))
         told = {"lede": lede, "is_danger": True, "done": _("It was withdrawn.")}

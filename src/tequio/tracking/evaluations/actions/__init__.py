@@ -1,11 +1,10 @@
 """Every change of an evaluation or a session, by noun."""
 
 from tequio.tracking.evaluations.actions.evaluations import (
+    WORKFLOW,
     change_evaluation,
     copy_scores,
-    delete_evaluation,
     draft_evaluation,
-    open_evaluation,
     publish_evaluation,
     score_evaluation,
 )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
@@ -12,10 +12,13 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
 from tequio.kit.actor import Actor
+from tequio.kit.clock import now
+from tequio.kit.days import write_day
 from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
 from tequio.record.actions import audit, record
@@ -27,12 +30,62 @@ from tequio.tracking.evaluations.events import (
     EvaluationOpened,
     EvaluationPublished,
     EvaluationScored,
+    EvaluationWithdrawn,
 )
 from tequio.tracking.evaluations.models import Criterion, Evaluation, Evaluator, Score
 from tequio.tracking.evaluations.vocab import EvaluationState
 
 MOST_CRITERIA = 40
 COLUMNS = ("title", "thing", "starts_on", "ends_on")
+
+
+class EvaluationWorkflow(Workflow[Evaluation]):
+    """The life of an evaluation up to its report: publishing opens it, and its criteria no longer change."""
+
+    model = Evaluation
+    drafted, deleted, published, withdrawn = EvaluationDrafted, EvaluationDeleted, EvaluationOpened, EvaluationWithdrawn
+
+    def can_keep(self, actor: Actor, item: Evaluation) -> Decision:
+        return policies.can_manage_evaluations(actor, item.commitment)
+
+    def can_change(self, actor: Actor, item: Evaluation) -> Decision:
+        return policies.can_edit_evaluation(actor, item)
+
+    def can_delete(self, actor: Actor, item: Evaluation) -> Decision:
+        return policies.can_delete_evaluation(actor, item)
+
+    def can_withdraw(self, actor: Actor, item: Evaluation) -> Decision:
+        """Never for its scores: only while it has none, or once it ended with too few sectors for a report."""
+        if not (allowed := super().can_withdraw(actor, item)):
+            return allowed
+        if item.is_open:
+            heard, place = len({one.sector for one in item.evaluators.all()}), item.jurisdiction
+            is_over = item.ends_on < place.day_of(now())
+            if not heard or (is_over and heard < queries.evaluation_rules_of(place).least_sectors):
+                return allowed
+        return no(_("It has scores, so it stays, unless it ends with too few sectors for a report."))
+
+    def lock(self, item: Evaluation) -> Evaluation:
+        return lock_row(Evaluation.objects.select_related("commitment__plan__jurisdiction"), item.pk)
+
+    def hash_words(self, item: Evaluation) -> str:
+        return queries.hash_document(queries.opening_document(item))
+
+    def describe_facts(self, item: Evaluation) -> dict[str, Any]:
+        return {"evaluation": item.urn, "criteria": item.criteria.count, "first": item.starts_on, "last": item.ends_on}
+
+    def list_warnings(self, item: Evaluation, step: str) -> Iterable[Any]:
+        if step == "publish":
+            said = _("It opens to its evaluators, until %(day)s. Its criteria and its days can no longer be changed.")
+            return [said % {"day": write_day(item.ends_on)}]
+        return item.criteria.all() if step == "delete" else ()
+
+    def prepare(self, item: Evaluation, step: str, actor: Actor, at: datetime) -> None:
+        if step == "publish":
+            item.opened_at = at
+
+
+WORKFLOW = EvaluationWorkflow()
 
 
 @transaction.atomic
@@ -48,7 +101,7 @@ def draft_evaluation(
     require(policies.can_manage_evaluations(actor, commitment))
     evaluation = Evaluation(commitment=commitment)
     _save_evaluation(evaluation, values, criteria)
-    audit(EvaluationDrafted(**_event_fields(evaluation), evaluation=evaluation.urn), actor=actor, at=at)
+    audit(EvaluationDrafted(**evaluation.envelope, evaluation=evaluation.urn), actor=actor, at=at)
     return evaluation
 
 
@@ -63,46 +116,15 @@ def change_evaluation(
     at: datetime,
 ) -> Evaluation:
     """Change what is evaluated and by what criteria, before it opens. Raises Refused if somebody else saved since."""
-    evaluation = _lock_evaluation(evaluation)
+    evaluation = WORKFLOW.lock(evaluation)
     require(policies.can_edit_evaluation(actor, evaluation))
-    if evaluation.revision != revision:
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
+    evaluation.check_revision(revision)
     before = queries.opening_document(evaluation)
     evaluation.revision += 1
     _save_evaluation(evaluation, values, criteria)
     after = queries.opening_document(evaluation)
-    trace = EvaluationDrafted(**_event_fields(evaluation), evaluation=evaluation.urn, before=before, after=after)
+    trace = EvaluationDrafted(**evaluation.envelope, evaluation=evaluation.urn, before=before, after=after)
     audit(trace, actor=actor, at=at)
-    return evaluation
-
-
-@transaction.atomic
-def delete_evaluation(*, evaluation: Evaluation, actor: Actor, at: datetime) -> None:
-    """Delete an evaluation before it opens, with its criteria."""
-    evaluation = _lock_evaluation(evaluation)
-    require(policies.can_delete_evaluation(actor, evaluation))
-    before = {"title": evaluation.title}
-    trace = EvaluationDeleted(**_event_fields(evaluation), evaluation=evaluation.urn, before=before)
-    evaluation.delete()
-    audit(trace, actor=actor, at=at)
-
-
-@transaction.atomic
-def open_evaluation(*, evaluation: Evaluation, actor: Actor, at: datetime) -> Evaluation:
-    """Let evaluators score: what is evaluated and the criteria are public from here on, and do not change."""
-    evaluation = _lock_evaluation(evaluation)
-    require(policies.can_edit_evaluation(actor, evaluation))
-    evaluation.state, evaluation.opened_at = EvaluationState.OPEN, at
-    evaluation.save()
-    fact = EvaluationOpened(
-        **_event_fields(evaluation),
-        evaluation=evaluation.urn,
-        criteria=evaluation.criteria.count(),
-        first=evaluation.starts_on,
-        last=evaluation.ends_on,
-        text=queries.hash_document(queries.opening_document(evaluation)),
-    )
-    record(fact, actor=actor, at=at)
     return evaluation
 
 
@@ -114,7 +136,7 @@ def score_evaluation(
 
     `scores` says (score, reason) for the order of each criterion. Raises Refused for what is off the scale.
     """
-    evaluation = _lock_evaluation(evaluation)
+    evaluation = WORKFLOW.lock(evaluation)
     require(policies.can_score_evaluation(actor, evaluation))
     body = _telling.officer(actor).office.institution
     # What was copied from its paper gives way to what it says itself.
@@ -148,7 +170,7 @@ def copy_scores(
 
     Raises Denied for the paper of a public body, and Refused where the organisation evaluated by itself.
     """
-    evaluation = _lock_evaluation(evaluation)
+    evaluation = WORKFLOW.lock(evaluation)
     require(policies.can_copy_scores(actor, evaluation, sector))
     name = tidy(name)
     if sector not in Sector.values:
@@ -169,7 +191,7 @@ def copy_scores(
 @transaction.atomic
 def publish_evaluation(*, evaluation: Evaluation, findings: str, actor: Actor, at: datetime) -> Evaluation:
     """Publish the report with its findings, for ever. Raises Refused while too few sectors have evaluated (R050)."""
-    evaluation = _lock_evaluation(evaluation)
+    evaluation = WORKFLOW.lock(evaluation)
     require(policies.can_publish_evaluation(actor, evaluation))
     heard = len(queries.sectors_heard(evaluation))
     least = queries.evaluation_rules_of(evaluation.commitment.plan.jurisdiction).least_sectors
@@ -186,7 +208,7 @@ def publish_evaluation(*, evaluation: Evaluation, findings: str, actor: Actor, a
     evaluation.state, evaluation.published_at = EvaluationState.PUBLISHED, at
     evaluation.save()
     fact = EvaluationPublished(
-        **_event_fields(evaluation),
+        **evaluation.envelope,
         evaluation=evaluation.urn,
         evaluators=evaluation.evaluators.count(),
         sectors=heard,
@@ -194,16 +216,6 @@ def publish_evaluation(*, evaluation: Evaluation, findings: str, actor: Actor, a
     )
     record(fact, actor=actor, at=at)
     return evaluation
-
-
-def _lock_evaluation(evaluation: Evaluation) -> Evaluation:
-    found = Evaluation.objects.select_related("commitment__plan__jurisdiction")
-    return lock_row(found, evaluation.pk)
-
-
-def _event_fields(evaluation: Evaluation) -> dict[str, Any]:
-    commitment = evaluation.commitment
-    return {"tenant": commitment.plan.jurisdiction.urn, "subject": commitment.urn}
 
 
 def _save_evaluation(evaluation: Evaluation, values: Mapping[str, Any], criteria: Sequence[Mapping[str, Any]]) -> None:
@@ -257,7 +269,7 @@ def _save_scores(evaluator: Evaluator, scores: Mapping[int, tuple[int, str]], *,
 
 def _scores_event(evaluator: Evaluator) -> EvaluationScored:
     return EvaluationScored(
-        **_event_fields(evaluator.evaluation),
+        **evaluator.evaluation.envelope,
         evaluation=evaluator.evaluation.urn,
         evaluator=evaluator.urn,
         sector=evaluator.sector,

@@ -40,7 +40,7 @@ def with_evaluation(that_day: datetime) -> SimpleNamespace:
     made = worlds.nuevo_leon(that_day)
     made.facilitation = worlds.also(made, "facilitation", made.institutions.coordination, that_day)
     made.draft_evaluation = drafted(made, that_day)
-    made.evaluation = actions.open_evaluation(evaluation=made.draft_evaluation, actor=made.coordination, at=that_day)
+    made.evaluation = actions.WORKFLOW.publish(item=made.draft_evaluation, actor=made.coordination, at=that_day)
     return made
 
 
@@ -227,7 +227,7 @@ def test_only_coordination_opens_and_publishes(world: SimpleNamespace, that_day:
     actor = getattr(world, who)
     draft = drafted(world, that_day)
     with pytest.raises(Denied):
-        actions.open_evaluation(evaluation=draft, actor=actor, at=that_day)
+        actions.WORKFLOW.publish(item=draft, actor=actor, at=that_day)
     with pytest.raises(Denied):
         actions.publish_evaluation(evaluation=world.evaluation, findings="Sirve.", actor=actor, at=that_day)
 

@@ -32,7 +32,7 @@ def evaluation(world: SimpleNamespace, at: datetime) -> None:
     values = {"title": "Evaluación", "thing": "El laboratorio", "starts_on": at.date(), "ends_on": at.date()}
     by = {"actor": world.coordination, "at": at}
     made = actions.draft_evaluation(commitment=world.lab, values=values, criteria=[{"name": "Utilidad"}], **by)
-    actions.open_evaluation(evaluation=made, **by)
+    actions.WORKFLOW.publish(item=made, **by)
 
 
 @pytest.mark.postgres

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from functools import partial
 
+from tequio.kit import clock
 from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
@@ -39,8 +40,8 @@ def test_a_draft_takes_the_scale_of_its_place_and_is_deleted_only_before_it_open
     assert not policies.can_copy_scores(story.coordination, draft)
     assert allowed(story, policies.can_delete_evaluation, draft) == {"coordination"}
     with denied("cannot be deleted: evaluators have already read it"):
-        actions.delete_evaluation(evaluation=story.evaluation, **story.by)
-    actions.delete_evaluation(evaluation=draft, **story.by)
+        actions.WORKFLOW.delete(item=story.evaluation, **story.by)
+    actions.WORKFLOW.delete(item=draft, **story.by)
     assert last_trace(story.sheet, "evaluation-deleted")["evaluation"] == draft.urn
     assert not queries.evaluations_of(story.sheet, story.coordination)
 
@@ -104,3 +105,22 @@ def test_it_asks_for_scores_until_its_last_day_and_then_for_its_report(story, at
         story.lab.state = state
         assert allowed(story, policies.can_manage_evaluations, story.lab) == expected
         assert allowed(story, policies.can_link_gathering, story.lab) == expected
+
+
+def test_it_is_withdrawn_without_scores_or_with_too_few_at_its_end_and_never_for_them(story):
+    held = story.evaluation
+    withdraw = partial(actions.WORKFLOW.withdraw, item=held, reason="No se juntaron los sectores.", **story.by)
+    with clock.frozen(story.by["at"]):
+        today = story.jurisdiction.day_of(clock.now())
+        put(held, starts_on=today - 9 * DAY, ends_on=today)
+        with denied("It has scores"):
+            withdraw()
+        put(held, ends_on=today - DAY)
+        rules = EvaluationRules.objects.create(jurisdiction=story.jurisdiction, least_sectors=1)
+        with denied("It has scores"):
+            withdraw()
+        rules.delete()
+        gone = withdraw()
+    assert last_fact(story.lab, "evaluation-withdrawn")["evaluation"] == gone.urn
+    assert not policies.can_score_evaluation(story.monitoring, gone)
+    assert not policies.can_publish_evaluation(story.coordination, gone)

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from functools import partial
 from typing import Any
 
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.db.models import Prefetch, prefetch_related_objects
 from django.http import Http404, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -32,14 +32,13 @@ from tequio.tracking.evaluations.forms import (
     ScoresForm,
     criteria_form,
 )
-from tequio.tracking.evaluations.models import Evaluation
+from tequio.tracking.evaluations.models import Evaluation, Evaluator
 from tequio.tracking.queries import answered_by
 from tequio.tracking.views.asked import commitment_of
 from tequio.tracking.views.downloads import hand_over_records
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import canonical, page
-from tequio.web.views.forms import ask_to_delete
-from tequio.web.ways import Link
+from tequio.web.views.workflow import WorkflowPages
 
 
 @require_safe
@@ -65,6 +64,8 @@ def evaluation(request: Request, public_id: str, slug: str, evaluation_id: str) 
     held = _find_evaluation(request, public_id, evaluation_id)
     report = queries.report_of(held) if held.is_published else None
     attach = _attach_form(request, held) if held.is_published else None
+    if held.is_open:
+        prefetch_related_objects([held], Prefetch("evaluators", Evaluator.objects.select_related("institution")))
     return page(
         request,
         "tracking/evaluation.html",
@@ -72,9 +73,10 @@ def evaluation(request: Request, public_id: str, slug: str, evaluation_id: str) 
         evaluation=held,
         report=report,
         criteria=list(held.criteria.all()),
-        evaluators=report.evaluators if report else list(held.evaluators.select_related("institution")),
+        evaluators=report.evaluators if report else held.evaluators.all(),
         attach=attach,
         rules=queries.evaluation_rules_of(request.jurisdiction),
+        buttons=PAGES.offer(request, held),
         may=_allowed_steps(request, held),
         why_not=_refusal_to_score(request, held),
         mark=record.about(held.commitment.urn),
@@ -121,31 +123,6 @@ def edit(request: Request, public_id: str, slug: str, evaluation_id: str) -> Htt
     return page(
         request, "tracking/edit_evaluation.html", commitment=held.commitment, evaluation=held, form=form, rows=rows
     )
-
-
-@login_required
-def delete(request: Request, public_id: str, slug: str, evaluation_id: str) -> HttpResponse:
-    """Delete an evaluation before it opens, after asking."""
-    held = _find_evaluation(request, public_id, evaluation_id)
-    require(policies.can_delete_evaluation(request.actor, held))
-    return ask_to_delete(
-        request,
-        partial(actions.delete_evaluation, evaluation=held),
-        name=held,
-        goes=held.criteria.all(),
-        back=Link(held, held.get_absolute_url()),
-        then=reverse("tracking:evaluations", args=[request.jurisdiction.slug, public_id, slug]),
-    )
-
-
-@login_required
-@require_POST
-def open_evaluation(request: Request, public_id: str, slug: str, evaluation_id: str) -> HttpResponse:
-    """Let evaluators score."""
-    held = _find_evaluation(request, public_id, evaluation_id)
-    actions.open_evaluation(evaluation=held, actor=request.actor, at=clock.now())
-    messages.success(request, _("Evaluators may score now. Its criteria no longer change."))
-    return redirect(held)
 
 
 @login_required
@@ -240,8 +217,6 @@ def _allowed_steps(request: Request, held: Evaluation) -> dict[str, bool]:
     """Say what an actor may do with an evaluation, for its buttons."""
     actor = request.actor
     return {
-        "edit": bool(policies.can_edit_evaluation(actor, held)),
-        "delete": bool(policies.can_delete_evaluation(actor, held)),
         "score": bool(policies.can_score_evaluation(actor, held)),
         "copy": bool(policies.can_copy_scores(actor, held)),
         "publish": bool(policies.can_publish_evaluation(actor, held)),
@@ -268,3 +243,12 @@ def _attach_form(request: Request, held: Evaluation) -> AttachForm | None:
         return None
     found = _reportable_milestones(request, held)
     return AttachForm(milestones=found) if found.exists() else None
+
+
+PAGES = WorkflowPages(
+    actions.WORKFLOW,
+    lambda request, public_id, slug, evaluation_id: _find_evaluation(request, public_id, evaluation_id),
+    lambda request, public_id, slug, **_keys: reverse(
+        "tracking:evaluations", args=[request.jurisdiction.slug, public_id, slug]
+    ),
+)
