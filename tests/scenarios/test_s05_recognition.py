@@ -78,7 +78,7 @@ def open_the_call(world: SimpleNamespace, page: Page, at: datetime) -> None:
         contact="Oficina",
     )
     send(page, opens_at="2019-12-02", closes_at="2020-02-07", jury_by="2020-01-30", results_by="2020-03-06")
-    follow(page, "Publicar la convocatoria")
+    follow(page, "Publicar")
     send(page)
     assert "7 de febrero de 2020 a las 23:59, hora del centro. No habrá prórroga." in page.inner_text("main")
     world.call, world.url = Call.objects.get(jurisdiction__slug=PLACE), page.url
