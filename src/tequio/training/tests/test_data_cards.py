@@ -20,6 +20,7 @@ from tequio.files.models import File
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.policy import Refused
+from tequio.people.tests.rows import alter
 from tequio.record.queries import feed
 from tequio.record.queries.beside import returned
 from tequio.training.cards import actions, queries
@@ -63,8 +64,13 @@ def test_a_card_is_private_until_published_and_again_once_changed(
     staff, url = browser(world.coordination), world.classroom.address("cards")
     assert "gana?" not in client.get(url).text
 
+    for state, is_offered in (("draft", False), ("announced", True)):
+        alter(world.classroom.gathering, state=state)
+        assert (f"{url}publicar/" in staff.get(url).text) is is_offered
+
     staff.post(f"{url}publicar/")
 
+    assert "será un borrador" in staff.get(f"{url}{card.public_id}/editar/").text
     shown = client.get(url).text
     for one in ("&lt;b&gt;gana?", "Los 2 valores más altos de 3", "versión 1", "CC BY 4.0", version.get_absolute_url()):
         assert one in shown

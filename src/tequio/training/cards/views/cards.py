@@ -59,12 +59,14 @@ def write_card(request: Request, public_id: str, card: str = "") -> HttpResponse
     if version is None:
         messages.error(request, _("Choose a dataset that this government has published."))
         return redirect(workshop.address("cards"))
+    is_public = found and found.is_public
     return answer_form(
         request,
         CardForm(posted(request), version=version, card=found),
         partial(actions.save_card, workshop=workshop, version=version, card=found),
         title=_("Data card"),
         lede=name_version(version),
+        warnings=[Link(_("If you change it, it is a draft until you publish it again."), "")] if is_public else [],
         back=_lead_to_cards(workshop),
         done=_("Saved. A card that is new or changed is a draft until you publish it."),
     )
