@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from datetime import datetime
+from datetime import datetime, timedelta
 from pathlib import Path
 from typing import Any
 
@@ -26,11 +26,14 @@ from tequio.diagnostics.tests import worlds_briefs, worlds_requests
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing.models import Instrument
 from tequio.formalities.tests.worlds_signing import scan
+from tequio.forum.acts import actions as acts
 from tequio.forum.charter import actions as charters
 from tequio.forum.floor import actions
 from tequio.forum.floor.models import Vote
+from tequio.forum.sessions import actions as sessions
 from tequio.forum.tests import worlds
-from tequio.forum.tests.worlds_floor import agreed, noting, opened
+from tequio.forum.tests.worlds_acts import upload
+from tequio.forum.tests.worlds_floor import agreed, held, noting, opened
 from tequio.forum.tests.worlds_governance import propose_rules
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
@@ -140,3 +143,17 @@ def test_accepts_an_amended_agreement_and_not_another_reason_for_it(look: Callab
 
     type(addendum).objects.filter(pk=addendum.pk).update(motive="Otro.")
     assert addendum.public_id in look()
+
+
+def test_accepts_a_session_called_again_and_another_file_of_an_act(look: Any, at: datetime) -> None:
+    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    by = noting(board, held(board, at), at)
+    acts.bring_paper_act(upload=upload("Otra cosa."), **by)
+    act = acts.replace_paper_act(upload=upload("El acta."), reason="Era otro archivo.", **by)
+    by["session"] = worlds.called(board, at + timedelta(days=5))
+    sessions.cancel_session(reason="Por error.", **by)
+    sessions.restore_session(reason="Era otra.", **by)
+    assert look() == ""
+
+    type(act).objects.update(text=act.text.replace("Era otro archivo.", ""))
+    assert act.public_id in look()

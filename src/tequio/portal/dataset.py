@@ -38,6 +38,7 @@ from tequio.diagnostics.requests.events import RequestReportWithdrawn
 from tequio.drafting.events import DraftWithdrawn
 from tequio.formalities.correspondence.events import LetterWithdrawn
 from tequio.formalities.signing.events import ScanRemoved
+from tequio.forum.acts.events import PaperActWithdrawn
 from tequio.forum.joining.events import AppealWithdrawn, InterestRemoved
 from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
@@ -83,7 +84,7 @@ TAKEN_BACK = (
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
     AppealWithdrawn, CallWithdrawn, ProgrammeWithdrawn, ClaritySurveyWithdrawn,
-    ReportWithdrawn, RequestReportWithdrawn, ScanRemoved,
+    ReportWithdrawn, RequestReportWithdrawn, ScanRemoved, PaperActWithdrawn,
     VersionErased, VersionWithdrawn, BriefWithdrawn, DiagnosisWithdrawn,
 )  # fmt: skip
 _TAKING_BACK = (

@@ -210,6 +210,7 @@ class RoutingForm(NoteForm):
     )
     due_on = forms.DateField(label=_("Deadline to deal with it"), widget=DayInput(), required=False)
     field_order = ["office", "post"]
+    office.is_needed = True  # type: ignore[attr-defined]
 
 
 class OutcomeForm(RefusableForm):

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Collection, Iterable, Mapping
 from datetime import datetime
 from typing import Any
@@ -10,7 +11,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.actions import keep_file
+from tequio.files.actions import forget_file, keep_file
 from tequio.files.models import File
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
@@ -27,6 +28,7 @@ from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
 from tequio.kit.text import length, tidy
 from tequio.kit.versions import read_versions
 from tequio.record.actions import audit, record
@@ -156,12 +158,27 @@ def bring_paper_act(*, session: Session, upload: UploadedFile[bytes], actor: Act
     """Keep the file of an act that was signed on paper, and publish it as the act: both, or nothing."""
     act = _lock_act(session)
     require(policies.can_freeze_act(actor, act))
-    place = session.jurisdiction
-    said: dict[str, Any] = {"title": str(session), "credit": str(session.body)[:200], "licence": Licence.OFFICIAL_TEXT}
-    file = keep_file(
-        upload=upload, dated_on=place.day_of(session.starts_at), tenant=place.urn, **said, actor=actor, at=at
-    )
-    return _publish_paper(act, file, actor, at)
+    return _publish_paper(act, _keep_paper(session, upload, actor, at), actor, at)
+
+
+@examine_first
+@transaction.atomic
+def replace_paper_act(*, session: Session, upload: UploadedFile[bytes], reason: str, actor: Actor, at: datetime) -> Act:
+    """Erase the file that was published as an act by mistake, and publish the right one. Its hash and why stay."""
+    act = _lock_act(session)
+    require(policies.can_replace_paper(actor, act))
+    wrong, document = reload_row(File.objects, act.original_id or 0), json.loads(act.text)
+    told = {"sha256": wrong.original_id, "text": act.sha256, "reason": take_reason(reason)}
+    act.original = right = _keep_paper(session, upload, actor, at)
+    if right.original_id == wrong.original_id:
+        raise Refused("upload", _("This is the file that is published already."))
+    replaced = [*document.get("replaced", ()), told | {"on": act.jurisdiction.day_of(at).isoformat()}]
+    act.text, act.sha256 = encode_document(document | {"original_sha256": right.original_id, "replaced": replaced})
+    act.save()
+    forget_file(file=wrong, tenant=act.jurisdiction.urn, actor=SYSTEM, at=at)
+    said: dict[str, Any] = {"text": act.sha256, "original": right.original_id, "replaces": wrong.original_id}
+    record(events.PaperActWithdrawn(**_name_act(act), **said), actor=actor, at=at)
+    return act
 
 
 @transaction.atomic
@@ -204,6 +221,14 @@ def _take_words(session: Session, words: Mapping[str, str]) -> dict[str, str]:
         if length(text) > LONGEST_PLACE:
             raise Refused(place, _("This is too long for the minutes. Annex it as a document."))
     return {place: tidy(text) for place, text in words.items()}
+
+
+def _keep_paper(session: Session, upload: UploadedFile[bytes], actor: Actor, at: datetime) -> File:
+    place = session.jurisdiction
+    said: dict[str, Any] = {"title": str(session), "credit": str(session.body)[:200], "licence": Licence.OFFICIAL_TEXT}
+    return keep_file(
+        upload=upload, dated_on=place.day_of(session.starts_at), tenant=place.urn, **said, actor=actor, at=at
+    )
 
 
 def _publish_paper(act: Act, file: File, actor: Actor, at: datetime, legal_basis: str = "") -> Act:

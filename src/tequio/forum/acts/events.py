@@ -53,6 +53,19 @@ class PaperActKept(Fact):
     original: str
 
 
+class PaperActWithdrawn(Fact):
+    """The wrong file was published as an act. It is taken down and `original` takes its place; its `text` says why."""
+
+    name = "forum.paper-act-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s replaced the file of minutes that were signed on paper.")
+    shown = (Shown("acts", says={"sha256": "text", "paper": "original"}, text=_TEXT),)
+
+    text: str
+    original: str
+    replaces: str
+
+
 class AddendumFrozen(Fact):
     """An addendum corrects an act, which stays as it was."""
 

@@ -46,6 +46,7 @@ class WordsForm(RefusableForm):
         if is_approved:
             label = _("I know that the minutes were approved, and that a change needs a new vote")
             self.fields["knows_approval"] = forms.BooleanField(label=label, required=False)
+            self.fields["knows_approval"].is_needed = True  # type: ignore[attr-defined]
 
     @property
     def arguments(self) -> dict[str, Any]:
@@ -86,6 +87,12 @@ class PaperForm(RefusableForm):
     """An act that was signed on paper."""
 
     upload = forms.FileField(label=_("The signed minutes"), help_text=_("A PDF, with its signature sheet."))
+
+
+class OtherPaperForm(PaperForm):
+    """The file that should have been published, and why."""
+
+    reason = reason_field()
 
 
 class AddendumForm(RefusableForm):

@@ -32,3 +32,10 @@ def can_correct_act(actor: Actor, act: Act) -> Decision:
     if not act.is_public:
         return no(_("The minutes are still a draft: correct the draft itself."))
     return can_keep_body(actor, act.session.body)
+
+
+def can_replace_paper(actor: Actor, act: Act) -> Decision:
+    """Put the right file in the place of one that was published as the minutes by mistake."""
+    if not act.original_id:
+        return no(_("These minutes were not signed on paper."))
+    return can_correct_act(actor, act)

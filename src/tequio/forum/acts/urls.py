@@ -25,6 +25,7 @@ urlpatterns = [
     re_path(rf"{_ONE}/hoja-de-firmas/$", writing.adjust_sheet, name="act_sheet"),
     re_path(rf"{_ONE}/publicar/$", writing.freeze_act, name="freeze_act"),
     re_path(rf"{_ONE}/en-papel/$", writing.keep_paper_act, name="paper_act"),
+    re_path(rf"{_ONE}/en-papel/reemplazar/$", writing.replace_paper_act, name="replace_paper"),
     re_path(rf"{_ONE}/adendas/nueva/$", writing.add_addendum, name="add_addendum"),
     re_path(rf"{_ADDENDUM}\.pdf$", reading.download_pdf, name="addendum_pdf"),
     re_path(rf"{_ADDENDUM}\.json$", reading.download_text, name="addendum_text"),

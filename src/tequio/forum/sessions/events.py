@@ -91,3 +91,15 @@ class SessionCancelled(Fact):
 
     on: date
     text: str
+
+
+class SessionRestored(Fact):
+    """A session that was cancelled takes place after all; why, its text says."""
+
+    name = "forum.session-restored"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s took back the cancellation of the session of %(on)s.")
+    shown = (_APPEARS,)
+
+    on: date
+    text: str

@@ -33,13 +33,15 @@ def _address_field(label: Any, help_text: Any) -> forms.URLField:
 
 
 def _short_notice_field(*, required: bool) -> forms.CharField:
-    return forms.CharField(
+    field = forms.CharField(
         label=_("Why the notice is short"),
         help_text=_("Needed only with fewer days than the rule asks for. It is published."),
         widget=forms.Textarea(attrs={"rows": 3}),
         max_length=LONGEST_ITEM,
         required=required,
     )
+    field.is_needed = True  # type: ignore[attr-defined]
+    return field
 
 
 class SessionForm(RefusableForm):
@@ -54,7 +56,12 @@ class SessionForm(RefusableForm):
     hour = forms.TimeField(label=_("Hour"), input_formats=_HOURS, widget=forms.TimeInput({"type": "time"}, "%H:%M"))
     minutes = NumberField(label=_("Minutes to keep free in the calendars"), is_whole=True, min_value=1)
     mode = forms.ChoiceField(label=_("How people take part"), choices=SessionMode.choices, widget=forms.RadioSelect)
-    venue = forms.CharField(label=_("Venue"), max_length=LONGEST_LINE, required=False)
+    venue = forms.CharField(
+        label=_("Venue"),
+        help_text=_("Needed to send the call, unless nobody attends in person."),
+        max_length=LONGEST_LINE,
+        required=False,
+    )
     room = forms.CharField(label=_("Hall or room"), max_length=LONGEST_TITLE, required=False)
     street = forms.CharField(label=_("Street address, with its postal code"), max_length=LONGEST_LINE, required=False)
     accessibility = forms.CharField(
@@ -63,7 +70,10 @@ class SessionForm(RefusableForm):
         max_length=LONGEST_LINE,
         required=False,
     )
-    remote_url = _address_field(_("Link to the video call"), _("Only members get it, unless you publish it."))
+    remote_url = _address_field(
+        _("Link to the video call"),
+        _("Needed to send the call if anybody attends remotely. Only members get it, unless you publish it."),
+    )
     remote_is_public = forms.BooleanField(label=_("Publish that link: anybody may join"), required=False)
     watch_url = _address_field(_("Link to the broadcast"), _("Where anybody can watch the session. It is public."))
     on_implementation = forms.BooleanField(
@@ -85,6 +95,8 @@ class SessionForm(RefusableForm):
             )
             self.fields["number"].help_text = "" if session else next_is % offered
             self.fields["number"].required = session is not None
+        for name in ("venue", "remote_url"):
+            self.fields[name].is_needed = True  # type: ignore[attr-defined]
         if first:
             del self.initial["on"]
         if session:
@@ -168,4 +180,5 @@ class PaperForm(RefusableForm):
 
     def __init__(self, data: Any, files: Any, *, letters: QuerySet[Letter]) -> None:
         super().__init__(data, files)
+        self.fields["upload"].is_needed = True  # type: ignore[attr-defined]
         self.fields["letter"].queryset = letters  # type: ignore[attr-defined]

@@ -46,6 +46,16 @@ def can_cancel_session(actor: Actor, session: Session) -> Decision:
     return can_keep_body(actor, session.body)
 
 
+def can_restore_session(actor: Actor, session: Session, at: datetime) -> Decision:
+    """Take back a cancellation: before the hour of the session, and while no other has its number."""
+    if session.state != SessionState.CANCELLED or session.starts_at <= at:
+        return no(_("Only the cancellation of a session that is still to come can be taken back."))
+    same = session.body.sessions.filter(kind=session.kind, number=session.number, starts_at__year=session.on.year)
+    if same.exclude(state__in=(SessionState.CANCELLED, SessionState.NOT_HELD)).exists():
+        return no(_("Another session has its number by now."))
+    return can_change_body(actor, session.body)
+
+
 def can_send_call(actor: Actor, session: Session) -> Decision:
     """Mail the call to whoever lacks it, while the session is still to come."""
     if session.state != SessionState.CALLED or session.is_retold:

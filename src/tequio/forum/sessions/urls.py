@@ -26,6 +26,7 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_SESSION}/convocatoria\.pdf$", reading.download_call, name="call_pdf"),
     re_path(rf"{_SESSION}/envios/$", reading.show_dispatches, name="dispatches"),
     re_path(rf"{_SESSION}/editar/$", calling.edit_session, name="edit_session"),
+    re_path(rf"{_SESSION}/reactivar/$", calling.restore_session, name="restore_session"),
     re_path(rf"{_SESSION}/convocar/$", calling.call_session, name="call_session"),
     re_path(rf"{_SESSION}/enviar/$", calling.send_call, name="send_call"),
     re_path(rf"{_SESSION}/cancelar/$", calling.cancel_session, name="cancel_session"),

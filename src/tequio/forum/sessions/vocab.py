@@ -81,6 +81,7 @@ class Change(models.TextChoices):
     PAPER_ADDED = "paper-added", _("A paper was added.")
     PAPER_REMOVED = "paper-removed", _("A paper was taken away.")
     CANCELLED = "cancelled", _("This session was cancelled.")
+    RESTORED = "restored", _("The cancellation was taken back: the session will take place.")
 
 
 # What people write about when, where and what for.

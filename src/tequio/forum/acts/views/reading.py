@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import tempfile
+from datetime import date
 from typing import Any, BinaryIO, cast
 
 from django.http import FileResponse, Http404, HttpResponse, HttpResponseBase
@@ -41,6 +42,7 @@ def show_act(request: Request, public_id: str) -> HttpResponse:
         act=act,
         document=act.document,
         addenda=addenda,
+        replaced=[one | {"on": date.fromisoformat(one["on"])} for one in act.document.get("replaced", ())],
         sheet=signing.read_sheet(act.instrument, request.actor, is_keeper=bool(keeps)) if act.instrument else None,
         board=ACTS.link(request),
         may_correct=keeps,

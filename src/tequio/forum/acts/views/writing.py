@@ -15,11 +15,11 @@ from tequio.forum.acts import actions, forms, policies, queries
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import addenda, assembly, sheet
 from tequio.forum.acts.views.asked import find_asked
-from tequio.forum.acts.vocab import ActKind
+from tequio.forum.acts.vocab import WHY_NOT, ActKind
 from tequio.forum.floor.queries import read_floor
 from tequio.kit.canonical import encode_document
 from tequio.kit.clock import now
-from tequio.kit.policy import require
+from tequio.kit.policy import no, require
 from tequio.people.queries import Request
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
@@ -81,6 +81,8 @@ def freeze_act(request: Request, public_id: str) -> HttpResponse:
     form, warnings = forms.FreezeForm(posted(request)), []
     if not form.is_bound:
         draft = assembly.assemble_act(act)
+        if act.kind == ActKind.ACT and not draft.approval.is_given:
+            require(no(WHY_NOT[draft.approval.standing]))
         form.initial["seen"], warnings = encode_document(draft.document)[1], _list_consequences(draft)
     title = _("Publish the minutes for signing")
     return answer_form(
@@ -104,9 +106,31 @@ def keep_paper_act(request: Request, public_id: str) -> HttpResponse:
     if form.is_valid():
         with form.showing_refusals():
             act = actions.bring_paper_act(session=act.session, **form.arguments, actor=request.actor, at=now())
-            return redirect(act.original.screening if act.original and act.original.screening.needs_answer else act)
-    title, lede = _("Publish minutes signed on paper"), _("They replace the draft and can no longer be changed.")
+            return _go_on_to_scan(act)
+    title, lede = (
+        _("Publish minutes signed on paper"),
+        _("They replace the draft, and the session can no longer be changed. A wrong file can be replaced."),
+    )
     return page(request, "web/form.html", form=form, title=title, button=title, lede=lede, back=_back_to(act))
+
+
+@login_required
+def replace_paper_act(request: Request, public_id: str) -> HttpResponse:
+    """Put the right file in the place of one that was published by mistake."""
+    act = find_asked(request, public_id)
+    require(policies.can_replace_paper(request.actor, act))
+    return answer_form(
+        request,
+        forms.OtherPaperForm(posted(request), request.FILES or None),
+        partial(actions.replace_paper_act, session=act.session),
+        title=_("Replace a wrong file"),
+        lede=_("Only if the wrong file was uploaded. A mistake in what the minutes say needs an addendum."),
+        warnings=[Link(_("The earlier file is erased for good. Its fingerprint and your reason stay in public."), "")],
+        button=_("Replace a wrong file"),
+        is_danger=True,
+        back=Link(act, act.get_absolute_url()),
+        then=_go_on_to_scan,
+    )
 
 
 @login_required
@@ -125,6 +149,10 @@ def add_addendum(request: Request, public_id: str) -> HttpResponse:
             preview = addenda.assemble_addendum(act, number, addenda.take_correction(act, form.correction), now())
         form.renumber(number)
     return page(request, "forum/acts/addendum.html", act=act, form=form, preview=preview)
+
+
+def _go_on_to_scan(act: Act) -> HttpResponse:
+    return redirect(act.original.screening if act.original and act.original.screening.needs_answer else act)
 
 
 def _list_consequences(draft: assembly.Draft) -> list[Link]:

@@ -6,5 +6,6 @@ from tequio.forum.charter.actions.charters import (
     change_charter,
     draft_charter,
     enact_charter,
+    suspend_charter,
 )
 from tequio.forum.charter.actions.reforms import REFORM_WORKFLOW, change_reform, change_topic, open_reform

@@ -193,6 +193,7 @@ class VoteForm(NoteForm):
         required=False,
     )
     seen = forms.CharField(required=False, widget=forms.HiddenInput)
+    purpose.is_needed = True  # type: ignore[attr-defined]
 
     def clean(self) -> dict[str, Any]:
         said = self.cleaned_data
@@ -226,6 +227,7 @@ class CountForm(NoteForm):
         choices=[("", "—"), *Ballot.choices[:2]],
         required=False,
     )
+    casting.is_needed = True  # type: ignore[attr-defined]
 
     def prepare(self) -> None:
         self.pick("vote").offer({one.key: one for one in self.board.floor.votes})

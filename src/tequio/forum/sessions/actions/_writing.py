@@ -88,10 +88,8 @@ def _number_session(session: Session) -> None:
 
 def check_place(session: Session) -> None:
     """Raise Refused unless a call tells the seats where to go."""
-    if session.mode != SessionMode.REMOTE and not session.where:
-        raise Refused("venue", _("Say where the session takes place."))
-    if session.mode != SessionMode.IN_PERSON and not session.remote_url:
-        raise Refused("remote_url", _("Give the link that members use to take part remotely."))
+    if lacking := queries.find_lacking_place(session):
+        raise lacking
 
 
 def give_notice(session: Session, short_notice: str, at: datetime) -> queries.Notice:

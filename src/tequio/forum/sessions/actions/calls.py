@@ -67,7 +67,7 @@ def send_call(*, session: Session, actor: Actor, at: datetime) -> int:
 
 @transaction.atomic
 def cancel_session(*, session: Session, reason: str, actor: Actor, at: datetime) -> Session:
-    """Cancel a session for good, with a reason that is published, and tell the seats; calendars keep it as such."""
+    """Cancel a session, with a reason that is published, and tell the seats; calendars keep it as such."""
     session = writing.lock_session(session)
     require(policies.can_cancel_session(actor, session))
     reason = writing.take_words("reason", take_reason(reason), LONGEST_ITEM)
@@ -75,5 +75,20 @@ def cancel_session(*, session: Session, reason: str, actor: Actor, at: datetime)
     writing.amend_session(session, Change.CANCELLED, reason=reason, at=at)
     text = queries.write_call_text(session)[1]
     record(events.SessionCancelled(**writing.name_session(session), on=session.on, text=text), actor=actor, at=at)
+    mail_call(session, at)
+    return session
+
+
+@transaction.atomic
+def restore_session(*, session: Session, reason: str, actor: Actor, at: datetime) -> Session:
+    """Take back a cancellation, with a reason that is published, and tell the seats."""
+    session = writing.lock_session(session)
+    require(policies.can_restore_session(actor, session, at))
+    reason = writing.take_words("reason", take_reason(reason), LONGEST_ITEM)
+    writing.fill_session(session, {})  # holds its number against a draft that is being written
+    session.state = SessionState.CALLED
+    writing.amend_session(session, Change.RESTORED, reason=reason, at=at)
+    text = queries.write_call_text(session)[1]
+    record(events.SessionRestored(**writing.name_session(session), on=session.on, text=text), actor=actor, at=at)
     mail_call(session, at)
     return session

@@ -10,8 +10,14 @@ from tequio.forum.sessions.queries.agenda import (
 )
 from tequio.forum.sessions.queries.citing import read_cite
 from tequio.forum.sessions.queries.findable import findable_sessions
-from tequio.forum.sessions.queries.notice import Notice, reckon_notice
-from tequio.forum.sessions.queries.seats import is_seated, list_unreached, read_addressees, sessions_near
+from tequio.forum.sessions.queries.notice import Notice, find_lacking_place, reckon_notice
+from tequio.forum.sessions.queries.seats import (
+    count_reachable,
+    is_seated,
+    list_unreached,
+    read_addressees,
+    sessions_near,
+)
 from tequio.forum.sessions.queries.sessions import (
     AGENDA,
     Panel,

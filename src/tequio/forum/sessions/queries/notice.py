@@ -1,12 +1,15 @@
-"""How long before a session its seats are told."""
+"""How long before a session its seats are told, and whether they are told where."""
 
 from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date, timedelta
 
+from django.utils.translation import gettext as _
+
 from tequio.forum.sessions.models import Session
-from tequio.forum.sessions.vocab import CALENDAR_NOTICE, WORKING_NOTICE, SessionKind
+from tequio.forum.sessions.vocab import CALENDAR_NOTICE, WORKING_NOTICE, SessionKind, SessionMode
+from tequio.kit.policy import Refused
 
 _LONGEST = 3660  # days: where no day is a working day, a count still ends
 
@@ -43,3 +46,12 @@ def reckon_notice(session: Session, *, on: date) -> Notice:
         if counted < owed:
             counted, last_day = counted + counts, day
     return Notice(owed, given, last_day, body.notice_in_working_days)
+
+
+def find_lacking_place(session: Session) -> Refused | None:
+    """Return why a call would not tell the seats where to go."""
+    if session.mode != SessionMode.REMOTE and not session.where:
+        return Refused("venue", _("Say where the session takes place."))
+    if session.mode != SessionMode.IN_PERSON and not session.remote_url:
+        return Refused("remote_url", _("Give the link that members use to take part remotely."))
+    return None

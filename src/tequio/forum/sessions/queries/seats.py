@@ -59,6 +59,16 @@ def read_addressees(session: Session, *, at: datetime) -> list[Addressee]:
     return [one for seat in seats for one in found[seat.pk] or [Addressee(seat, None, [], [])]]
 
 
+def count_reachable(session: Session, *, at: datetime) -> int:
+    """Count the holders to whom a change of a call would be mailed now; one query."""
+    if session.is_retold or session.ends_at <= at:
+        return 0
+    place = session.jurisdiction
+    staffed = Tenure.objects.in_force(on=place.day_of(at)).filter(user__is_active=True).values("office")
+    found = Holder.objects.filter(~Q(email="") | Q(office__in=staffed), seat__in=seats_on(session.body, session.on))
+    return sum(one.is_waiting or one.sits_at(session.starts_at, place) for one in found)
+
+
 def is_seated(actor: Actor, session: Session, *, at: datetime) -> bool:
     """Tell whether an actor's office sits in the body of a session now, or was named to."""
     return isinstance(actor, Officer) and _holders_of(actor, at).filter(seat__body=session.body_id).exists()

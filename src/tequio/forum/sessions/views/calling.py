@@ -11,6 +11,7 @@ from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 from django.views.decorators.http import require_POST
 
 from tequio.forum.policies import can_change_body
@@ -89,6 +90,13 @@ def call_session(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_call_session(request.actor, session))
     if session.starts_at <= at:
         return _retell_session(request, session)
+    if lacking := queries.find_lacking_place(session):
+        messages.info(request, lacking.reason)
+        return redirect(session.address("edit_session"))
+    return _answer_call(request, session, at)
+
+
+def _answer_call(request: Request, session: Session, at: datetime) -> HttpResponse:
     notice = queries.reckon_notice(session, on=request.jurisdiction.day_of(at))
     form = CallForm(posted(request), is_short=notice.is_short)
     if form.is_valid():
@@ -123,11 +131,29 @@ def cancel_session(request: Request, public_id: str) -> HttpResponse:
         WhyForm(posted(request), session=session),
         partial(actions.cancel_session, session=session),
         title=_("Cancel the session"),
-        lede=_("Members are told, and the cancellation is final. If you only want to move it, change its day instead."),
+        lede=_("You can take this back until its hour. If you only want to move it, change its day instead."),
+        warnings=_count_told(session),
         button=_("Cancel the session"),
         is_danger=True,
         back=_link_back(session),
         done=_("This session was cancelled."),
+    )
+
+
+@login_required
+def restore_session(request: Request, public_id: str) -> HttpResponse:
+    """Take back a cancellation, with its reason."""
+    session = queries.find_session(request, public_id)
+    require(policies.can_restore_session(request.actor, session, clock.now()))
+    return answer_form(
+        request,
+        WhyForm(posted(request), session=session),
+        partial(actions.restore_session, session=session),
+        title=_("Take back the cancellation"),
+        warnings=_count_told(session),
+        button=_("Take back the cancellation"),
+        back=_link_back(session),
+        done=_("The cancellation was taken back: the session will take place."),
     )
 
 
@@ -139,6 +165,13 @@ def delete_session(request: Request, public_id: str) -> HttpResponse:
     delete = partial(actions.delete_session, session=session)
     then = session.body.get_absolute_url()
     return ask_to_delete(request, delete, name=session, back=_link_back(session), then=then, goes=session.papers.all())
+
+
+def _count_told(session: Session) -> list[Link]:
+    """Say to how many members a change is mailed."""
+    count = queries.count_reachable(session, at=clock.now())
+    said = ngettext("%(count)s member will be told by email.", "%(count)s members will be told by email.", count)
+    return [Link(said % {"count": count}, "")] if count else []
 
 
 def _read_call(session: Session, at: datetime) -> dict[str, Any]:

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime
+from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
@@ -123,22 +124,27 @@ def _answer_calendar(sessions: Iterable[Session], name: str, file: str) -> HttpR
 
 def _offer_steps(request: Request, session: Session, at: datetime) -> dict[str, Any]:
     """Return what whoever keeps a session does next, what else she may do, and whom its call has not reached."""
-    others = (
-        (policies.can_write_agenda, _("Work on the agenda"), "agenda"),
-        (policies.can_change_session, _("Change day or place"), "edit_session"),
-        (policies.can_cancel_session, _("Cancel the session"), "cancel_session"),
-        (policies.can_delete_session, _("Delete the draft"), "delete_session"),
-    )
     is_sending = policies.can_send_call(request.actor, session) and session.ends_at > at
     addressees = queries.read_addressees(session, at=at) if is_sending else []
     return {
         "step": _find_next_step(session, at),
-        "others": [Link(words, session.address(name)) for may, words, name in others if may(request.actor, session)],
+        "others": _list_verbs(request, session, at),
         "notice": None if session.is_public else queries.reckon_notice(session, on=session.jurisdiction.day_of(at)),
         "is_past": session.starts_at <= at,
         "unreached": queries.list_unreached(addressees),
         "is_owed": any(one.is_owed for one in addressees),
     }
+
+
+def _list_verbs(request: Request, session: Session, at: datetime) -> list[Link]:
+    others: tuple[tuple[Any, str, str], ...] = (
+        (policies.can_write_agenda, _("Work on the agenda"), "agenda"),
+        (policies.can_change_session, _("Change day or place"), "edit_session"),
+        (policies.can_cancel_session, _("Cancel the session"), "cancel_session"),
+        (partial(policies.can_restore_session, at=at), _("Take back the cancellation"), "restore_session"),
+        (policies.can_delete_session, _("Delete the draft"), "delete_session"),
+    )
+    return [Link(words, session.address(name)) for may, words, name in others if may(request.actor, session)]
 
 
 def _find_next_step(session: Session, at: datetime) -> Link | None:

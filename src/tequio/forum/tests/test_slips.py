@@ -1,0 +1,62 @@
+"""Whoever keeps a body in a hurry…"""
+
+from __future__ import annotations
+
+import pytest
+
+from tequio.formalities.tests.checks import AT, each, saved, stated
+from tequio.formalities.tests.test_signing import enter
+from tequio.forum.acts import actions as acts
+from tequio.forum.sessions import actions as sessions
+from tequio.forum.tests import halls, worlds
+from tequio.forum.tests.worlds_acts import upload
+from tequio.forum.tests.worlds_floor import held, noting
+from tequio.people.tests.rows import DAY, put, reread
+from tests.refusals import denied, refused
+
+w = halls.idle
+pytestmark = [pytest.mark.slow, pytest.mark.postgres]
+
+
+def test_takes_back_a_cancellation_until_its_hour_and_all_are_told_again(w, monkeypatch):
+    session, keeper = worlds.called(w, AT + 5 * DAY), enter(w.keeper)
+    sent, by = halls.catch_mail(monkeypatch, "sessions.actions._letters"), noting(w, session, AT)
+    asked = keeper.get(session.address("cancel_session")).text
+    sessions.cancel_session(reason="Por error.", **by)
+    told = each(sent, "to")
+    assert f"{len(told)} members will be told" in asked
+    with denied("still to come"):
+        sessions.restore_session(reason="Tarde.", **by | {"at": AT + 5 * DAY})
+    other = sessions.draft_session(body=w.body, values={"starts_at": AT + 6 * DAY}, actor=w.keeper, at=AT)
+    with denied("has its number"):
+        sessions.restore_session(reason="Era otra.", **by)
+    sessions.delete_session(**by | {"session": other})
+    assert session.address("restore_session") in keeper.get(session.get_absolute_url()).text
+    shown = keeper.post(session.address("restore_session"), {"reason": "Era otra."}, follow=True).text
+    saved(session, state="called", sequence=2)
+    stated(session, "session-restored")
+    assert ("Por error." in shown, "Era otra." in shown, each(sent, "to")) == (True, True, told * 2)
+    assert "STATUS:CONFIRMED" in str(sent[-1].calendar)
+
+
+def test_replaces_the_wrong_file_of_an_act_whose_hash_and_reason_stay(w):
+    by, keeper = noting(w, held(w, AT), AT), enter(w.keeper)
+    act = acts.bring_paper_act(upload=upload("Otra cosa."), **by)
+    wrong = act.original
+    with refused("published already", "upload"):
+        acts.replace_paper_act(upload=upload("Otra cosa."), reason="No.", **by)
+    assert act.address("replace_paper") in keeper.get(act.get_absolute_url()).text
+    keeper.post(act.address("replace_paper"), {"upload": upload("El acta."), "reason": "Era otro archivo."})
+    right, shown = reread(act).original, enter().get(act.get_absolute_url()).text
+    stated(act, "paper-act-withdrawn", replaces=wrong.original_id, original=right.original_id, text=reread(act).sha256)
+    assert [enter().head(one.get_absolute_url()).status_code for one in (wrong, right)] == [404, 200]
+    assert (wrong.original_id in shown, "Era otro archivo." in shown) == (True, True)
+
+
+def test_is_not_shown_a_button_that_would_be_refused(w):
+    keeper = enter(w.keeper)
+    assert keeper.get(held(w, AT).address("freeze_act")).status_code == 403
+    draft = put(sessions.draft_session(body=w.body, values={"starts_at": AT + DAY}, actor=w.keeper, at=AT), venue="")
+    answer = keeper.get(draft.address("call_session"), follow=True)
+    assert answer.redirect_chain == [(draft.address("edit_session"), 302)]
+    assert "Say where the session takes place." in answer.text
