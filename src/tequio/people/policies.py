@@ -7,6 +7,7 @@ from datetime import date, datetime
 from typing import Any
 
 from django.conf import settings
+from django.db.models import ManyToOneRel, Model
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
@@ -221,6 +222,16 @@ def can_manage_account(actor: Actor, user: User) -> Decision:
 def can_keep_allies(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
     """Its coordination: allies inside the administration, and which of them are public."""
     return _allow_coordination(actor, jurisdiction)
+
+
+def is_unused(thing: Model) -> Decision:
+    """While no other row names it."""
+    for link in thing._meta.get_fields(include_hidden=True):
+        if isinstance(link, ManyToOneRel):
+            table: Any = link.related_model
+            if user := table._base_manager.filter(**{link.field.name: thing}).first():
+                return no(_("It is in use: %(uses)s. Take it out of there first.") % {"uses": user})
+    return YES
 
 
 def can_keep_networks(actor: Actor, jurisdiction: Jurisdiction) -> Decision:

@@ -117,6 +117,13 @@ urlpatterns: list[URLPattern] = [
     path(f"{_NETWORKS}/<str:public_id>/editar/", networks.edit_network, name="edit_network"),
     path(f"{_NETWORKS}/<str:public_id>/acercamientos/nuevo/", networks.add_approach, name="add_approach"),
     path(f"{_NETWORKS}/<str:public_id>/acercamientos/<str:approach>/", networks.edit_approach, name="edit_approach"),
+    path(f"{_NETWORKS}/<str:public_id>/quitar/", listing.remove_network, name="remove_network"),
+    path(
+        f"{_NETWORKS}/<str:public_id>/acercamientos/<str:approach>/quitar/",
+        listing.remove_approach,
+        name="remove_approach",
+    ),
+    path(f"{_PLACE}/poblaciones/<str:public_id>/quitar/", listing.remove_population, name="remove_population"),
     path(f"{_PLACE}/poblaciones/nueva/", heard.write_population, name="add_population"),
     path(f"{_PLACE}/poblaciones/<str:public_id>/editar/", heard.write_population, name="edit_population"),
     path(f"{_LEADERS}/", leaders.leaders, name="leaders"),

@@ -183,6 +183,14 @@ class Interest(models.TextChoices):
     UNKNOWN = "unknown", _("Not known yet")
 
 
+class Slip(models.TextChoices):
+    """Why a network, an approach or a population is removed."""
+
+    TWICE = "twice", _("It was entered twice")
+    MISPLACED = "misplaced", _("It does not belong here")
+    UNTRUE = "untrue", _("It was not true")
+
+
 class OutreachResult(models.TextChoices):
     """R191: what came of approaching an organisation."""
 

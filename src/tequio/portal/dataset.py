@@ -52,12 +52,15 @@ from tequio.lab.events import WorkWithdrawn
 from tequio.outreach.events import ItemWithdrawn
 from tequio.people.events import (
     AllyHidden,
+    ApproachRemoved,
     ContactEnded,
     ContactForgotten,
     ContactPublished,
     InstitutionRemoved,
+    NetworkRemoved,
     OrganisationWithdrawn,
     PartsChosen,
+    PopulationRemoved,
     PostRemoved,
 )
 from tequio.people.models import Jurisdiction
@@ -79,6 +82,7 @@ from tequio.web.page import demo_notice
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
     ContributionEdited, CopyRemoved, DraftWithdrawn, SheetWithdrawn, WorkWithdrawn, CycleWithdrawn,
+    ApproachRemoved, NetworkRemoved, PopulationRemoved,
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,

@@ -64,5 +64,11 @@ from tequio.people.actions.places import (
     set_ogp_membership,
 )
 from tequio.people.actions.relays import answer_relay, write_relay_link, write_to_account, write_to_organisation
-from tequio.people.actions.removals import remove_institution, remove_post
+from tequio.people.actions.removals import (
+    remove_approach,
+    remove_institution,
+    remove_network,
+    remove_population,
+    remove_post,
+)
 from tequio.people.actions.workflow import Workflow

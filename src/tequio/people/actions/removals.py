@@ -1,4 +1,4 @@
-"""Institutions and posts that were added by mistake, and that nothing uses, go away."""
+"""What was added to a directory by mistake, and nothing uses, goes away."""
 
 from __future__ import annotations
 
@@ -12,9 +12,17 @@ from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people import policies, queries
 from tequio.people.actions.institutions import _lock_institution
-from tequio.people.events import InstitutionRemoved, PostRemoved, UnlistedRemoved
-from tequio.people.models import Institution, Post
+from tequio.people.events import (
+    ApproachRemoved,
+    InstitutionRemoved,
+    NetworkRemoved,
+    PopulationRemoved,
+    PostRemoved,
+    UnlistedRemoved,
+)
+from tequio.people.models import AgentNetwork, Approach, Institution, Population, Post
 from tequio.people.queries.institutions import is_pointed_at
+from tequio.people.vocab import Slip
 from tequio.record.actions import audit, record
 
 
@@ -58,6 +66,52 @@ def remove_post(*, post: Post, actor: Actor, at: datetime) -> None:
         record(PostRemoved(tenant=place, subject=place, institution=body.urn, post=urn), actor=actor, at=at)
     else:
         audit(UnlistedRemoved(tenant=place, subject=place, thing=urn), actor=actor, at=at)
+
+
+@transaction.atomic
+def remove_network(*, network: AgentNetwork, slip: str, actor: Actor, at: datetime) -> None:
+    """Remove a network that was published by mistake. Raises Refused while it has approaches."""
+    gone = lock_row(AgentNetwork.objects.select_related("jurisdiction"), network.pk)
+    require(policies.can_keep_networks(actor, gone.jurisdiction))
+    _check_removal(gone, slip)
+    place = gone.jurisdiction.urn
+    gone.delete()
+    record(
+        NetworkRemoved(tenant=place, subject=place, network=gone.urn, title=gone.name, slip=slip), actor=actor, at=at
+    )
+
+
+@transaction.atomic
+def remove_approach(*, approach: Approach, slip: str, actor: Actor, at: datetime) -> None:
+    """Remove an approach that was noted by mistake; the page of its network says so."""
+    gone = lock_row(Approach.objects.select_related("network__jurisdiction"), approach.pk)
+    require(policies.can_keep_networks(actor, gone.network.jurisdiction))
+    _check_removal(gone, slip)
+    place = gone.network.jurisdiction.urn
+    fact = ApproachRemoved(
+        tenant=place, subject=place, network=gone.network.urn, approach=gone.urn, result=gone.result, slip=slip
+    )
+    gone.delete()
+    record(fact, actor=actor, at=at)
+
+
+@transaction.atomic
+def remove_population(*, population: Population, slip: str, actor: Actor, at: datetime) -> None:
+    """Remove figures that were published by mistake. Raises Refused while something names them."""
+    gone = lock_row(Population.objects.select_related("jurisdiction"), population.pk)
+    require(policies.can_keep_populations(actor, gone.jurisdiction))
+    _check_removal(gone, slip)
+    place = gone.jurisdiction.urn
+    fact = PopulationRemoved(tenant=place, subject=place, population=gone.urn, total=gone.total, slip=slip)
+    gone.delete()
+    record(fact, actor=actor, at=at)
+
+
+def _check_removal(thing: AgentNetwork | Approach | Population, slip: str) -> None:
+    if slip not in Slip.values:
+        raise Refused("slip", _("Choose one from the list."))
+    if not (may := policies.is_unused(thing)):
+        raise Refused(None, may.reason)
 
 
 def _delete_institution(gone: Institution) -> None:

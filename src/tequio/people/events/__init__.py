@@ -35,8 +35,11 @@ from tequio.people.events.ending import InstitutionEnded, OfficesClosed, PostCon
 from tequio.people.events.heard import PopulationPublished
 from tequio.people.events.heirs import DraftInherited
 from tequio.people.events.listing import (
+    ApproachRemoved,
     InstitutionNoted,
     InstitutionRemoved,
+    NetworkRemoved,
+    PopulationRemoved,
     PostListed,
     PostRemoved,
     UnlistedMerged,

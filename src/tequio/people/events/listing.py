@@ -1,12 +1,16 @@
-"""What happens to institutions and posts before everybody knows of them, and when one is removed."""
+"""What happens to institutions and posts before everybody knows of them, and what is removed from a directory."""
 
 from __future__ import annotations
+
+from collections.abc import Mapping
+from typing import Any, ClassVar
 
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import Shown
 from tequio.kit.topic import Topic
+from tequio.people.vocab import OutreachResult, Slip
 
 
 class InstitutionRemoved(Fact):
@@ -30,6 +34,52 @@ class PostRemoved(Fact):
 
     institution: str
     post: str
+
+
+class NetworkRemoved(Fact):
+    """A network of agents of change that approached nobody was published by mistake."""
+
+    name = "people.network-removed"
+    topic = Topic.PEOPLE
+    sentence = _("%(actor)s removed the network “%(title)s”. Reason: %(slip)s.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"slip": dict(Slip.choices)}
+    shown = (Shown("networks", key={"urn": "network"}, is_listed=False),)
+
+    network: str
+    title: str
+    slip: str
+
+
+class ApproachRemoved(Fact):
+    """An approach was noted by mistake, and its result no longer counts."""
+
+    name = "people.approach-removed"
+    topic = Topic.PEOPLE
+    sentence = _("%(actor)s removed an organisation approached through %(network)s (%(result)s). Reason: %(slip)s.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {
+        "result": dict(OutreachResult.choices),
+        "slip": dict(Slip.choices),
+    }
+    shown = (Shown("approaches", key={"urn": "approach"}, is_listed=False),)
+
+    network: str
+    approach: str
+    result: str
+    slip: str
+
+
+class PopulationRemoved(Fact):
+    """The figures of a population that nothing names were published by mistake."""
+
+    name = "people.population-removed"
+    topic = Topic.RULES
+    sentence = _("%(actor)s removed the figures of a population of %(total)s people. Reason: %(slip)s.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"slip": dict(Slip.choices)}
+    shown = (Shown("populations", key={"urn": "population"}, is_listed=False),)
+
+    population: str
+    total: int
+    slip: str
 
 
 class PostListed(Trace):

@@ -17,6 +17,7 @@ from tequio.people.forms.directory import (
     PostDetailForm,
     PurposeForm,
     RegisterForm,
+    SlipForm,
 )
 from tequio.people.forms.erasures import EraseEntryForm
 from tequio.people.forms.founding import FoundingForm, InstallForm

@@ -21,6 +21,7 @@ from tequio.people.vocab import (
     OutreachResult,
     PriorityGroup,
     Scope,
+    Slip,
 )
 from tequio.web.fields import list_box
 from tequio.web.forms import RefusableForm
@@ -287,6 +288,12 @@ class ApproachForm(RefusableForm):
         """Return what the form shows of an approach."""
         names = ("role", "state", "name", "happened_on", "result", "note")
         return {name: getattr(approach, name) for name in names}
+
+
+class SlipForm(RefusableForm):
+    """Why something public is removed."""
+
+    slip = forms.ChoiceField(label=_("Why?"), choices=Slip.choices, widget=forms.RadioSelect)
 
 
 class LeaderForm(RefusableForm):

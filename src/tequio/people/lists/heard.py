@@ -52,6 +52,11 @@ POPULATIONS = PublicList(
             "people:edit_population",
             lambda actor, one: policies.can_keep_populations(actor, one.jurisdiction),
         ),
+        Way(
+            _("Remove"),
+            "people:remove_population",
+            lambda actor, one: policies.can_keep_populations(actor, one.jurisdiction),
+        ),
     ),
     programs=ForPrograms(
         "population",

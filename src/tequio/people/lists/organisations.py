@@ -122,7 +122,10 @@ APPROACHES = PublicList(
         Filter("result", _("Result"), OutreachResult.choices),
     ),
     orders=(Order(_("By state")), Order(_("By result"), word="result")),
-    verbs=(Way(_("Correct"), "people:edit_approach", _may_keep, ("network.public_id", "public_id")),),
+    verbs=(
+        Way(_("Correct"), "people:edit_approach", _may_keep, ("network.public_id", "public_id")),
+        Way(_("Remove"), "people:remove_approach", _may_keep, ("network.public_id", "public_id")),
+    ),
     programs=ForPrograms(
         "approach",
         "One organisation that was approached.",

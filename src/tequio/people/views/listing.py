@@ -14,8 +14,8 @@ from django.utils.translation import gettext as _
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people import actions, policies, queries
-from tequio.people.forms import MergeIntoForm
-from tequio.people.lists import INSTITUTIONS
+from tequio.people.forms import MergeIntoForm, SlipForm
+from tequio.people.lists import INSTITUTIONS, POPULATIONS
 from tequio.people.models import Institution, Post
 from tequio.people.queries import Request
 from tequio.web.forms import RefusableForm, posted
@@ -53,6 +53,55 @@ def remove_post(request: Request, public_id: str) -> HttpResponse:
     found = _find_post(request, public_id)
     back = _posts_link(found)
     return _ask_to_remove(request, found, partial(actions.remove_post, post=found), back=back, then=back)
+
+
+def remove_network(request: Request, public_id: str) -> HttpResponse:
+    """Remove a network that was published by mistake."""
+    place = request.jurisdiction
+    require(policies.can_keep_networks(request.actor, place))
+    found = get_object_or_404(place.networks, public_id=public_id)
+    remove, back = partial(actions.remove_network, network=found), Link(found, found.get_absolute_url())
+    return _ask_for_slip(request, found, remove, back, then=lambda _made: redirect("people:networks", place.slug))
+
+
+def remove_approach(request: Request, public_id: str, approach: str) -> HttpResponse:
+    """Remove an approach that was noted by mistake."""
+    require(policies.can_keep_networks(request.actor, request.jurisdiction))
+    network = get_object_or_404(request.jurisdiction.networks, public_id=public_id)
+    found = get_object_or_404(network.approaches, public_id=approach)
+    remove = partial(actions.remove_approach, approach=found)
+    return _ask_for_slip(request, found, remove, Link(network, network.get_absolute_url()))
+
+
+def remove_population(request: Request, public_id: str) -> HttpResponse:
+    """Remove figures that were published by mistake, saying what takes their place."""
+    place = request.jurisdiction
+    require(policies.can_keep_populations(request.actor, place))
+    found = get_object_or_404(place.populations, public_id=public_id)
+    first, *others = place.populations.all()[:2]
+    follows = _("Events and consultations that name no population will have nothing to be compared with.")
+    if others:
+        follows = _(
+            "Events and consultations that name no population, past ones too, will be compared with “%(name)s”."
+        ) % {"name": others[0]}
+    remove, warnings = partial(actions.remove_population, population=found), [Link(follows, "")] * (found == first)
+    return _ask_for_slip(request, found, remove, POPULATIONS.link(request), warnings=warnings)
+
+
+def _ask_for_slip(request: Request, thing: Any, remove: Callable[..., Any], back: Link, **more: Any) -> HttpResponse:
+    return answer_form(
+        request,
+        SlipForm(posted(request)),
+        remove,
+        title=_("Remove “%(name)s”?") % {"name": thing},
+        lede=_("What it says is erased and no longer counts. The public record keeps that it was removed, and why."),
+        obstacle=policies.is_unused(thing).reason,
+        button=_("Remove"),
+        is_danger=True,
+        back=back,
+        done=_("Removed."),
+        **more,
+    )
 
 
 def _ask_to_list(request: Request, name: str, seen: str, publish: Callable[..., Any], back: Link) -> HttpResponse:

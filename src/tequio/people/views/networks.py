@@ -3,7 +3,9 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
+from django.db.models import Exists, QuerySet
 from django.http import HttpResponse, HttpResponseBase
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -11,6 +13,7 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.policy import require
 from tequio.people import actions, policies, queries
+from tequio.people.events import ApproachRemoved
 from tequio.people.forms import ApproachForm, NetworkForm
 from tequio.people.lists import APPROACHES
 from tequio.people.models import AgentNetwork, Approach
@@ -32,11 +35,13 @@ def networks(request: Request) -> HttpResponse:
 
 def network(request: Request, public_id: str, form: str = "") -> HttpResponseBase:
     """Show a strategy and its outreach; organisations are named only if they joined, except to coordination."""
-    found = _find_network(request, public_id)
+    removals = record.feed(tenant=request.jurisdiction.urn, type=ApproachRemoved.name)
+    found: Any = _find_network(request, public_id, has_removals=Exists(removals))  # most places ask no second time
     if form:
         return download_list(request, APPROACHES, form, {"network": found})
     told = {"results": queries.results_of(found), "mark": record.about(request.jurisdiction.urn)}
-    return show_list(request, APPROACHES, "people/network.html", {"network": found}, **told)
+    removed = found.has_removals and sum(one.stated.data["network"] == found.urn for one in removals if one.stated)
+    return show_list(request, APPROACHES, "people/network.html", {"network": found}, removed=removed, **told)
 
 
 def add_network(request: Request) -> HttpResponse:
@@ -80,6 +85,6 @@ def _answer_approach_form(request: Request, found: AgentNetwork, known: Approach
     return answer_form(request, form, save, title=_("Organisation approached"), back=back, done=_("Noted."))
 
 
-def _find_network(request: Request, public_id: str) -> AgentNetwork:
-    rows = AgentNetwork.objects.select_related("jurisdiction")
+def _find_network(request: Request, public_id: str, **also: Any) -> AgentNetwork:
+    rows: QuerySet[AgentNetwork] = AgentNetwork.objects.select_related("jurisdiction").annotate(**also)
     return get_object_or_404(rows, public_id=public_id, jurisdiction=request.jurisdiction)
