@@ -259,13 +259,19 @@ def can_delete_draft(actor: Actor, commitment: Commitment) -> Decision:
 
 
 def can_delete_plan(actor: Actor, plan: ActionPlan) -> Decision:
-    """Delete a plan of which nothing was ever public: coordination."""
+    """Delete a plan of which nothing was ever public, and that nothing else needs: coordination."""
     if plan.state != State.DRAFT or plan.publications.exists():
         return no(_("It cannot be deleted: it has been public and is in the public record."))
     was_public = Q(publications__isnull=False) | ~Q(state=State.DRAFT)
     if public := plan.commitments.filter(was_public).first():
         return no(_("It cannot be deleted: its commitment “%(title)s” was public.") % {"title": public.title})
-    return can_manage_plans(actor, plan.jurisdiction)
+    if not (may_manage := can_manage_plans(actor, plan.jurisdiction)):
+        return may_manage
+    if needing := queries.find_needing(plan):
+        return no(
+            _("It cannot be deleted while “%(name)s” depends on it: delete or change that first.") % {"name": needing}
+        )
+    return YES
 
 
 def can_load_reference(actor: Actor) -> Decision:

@@ -44,8 +44,8 @@ def delete_draft(*, commitment: Commitment, actor: Actor, at: datetime) -> None:
 def delete_plan(*, plan: ActionPlan, actor: Actor, at: datetime) -> None:
     """Delete a plan of which nothing was ever public, with its original PDF and its drafts, each as delete_draft does.
 
-    Raises Denied once any of it was public, and Refused while something else needs it: an indicator format, a period,
-    the plan that follows it.
+    Raises Denied once any of it was public, or while something else needs it: an indicator format, the plan that
+    follows it. Raises Refused if that began meanwhile.
     """
     plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk)
     drafts = list(plan.commitments.select_for_update(of=("self",)))

@@ -86,7 +86,7 @@ from tequio.plans.queries.texts import (
     terms_of,
     versions_of_public_texts,
 )
-from tequio.plans.queries.undoing import import_of, named_only_by
+from tequio.plans.queries.undoing import find_needing, import_of, named_only_by
 from tequio.plans.queries.visible import (
     commitments_of,
     commitments_visible_to,

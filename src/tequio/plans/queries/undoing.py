@@ -5,10 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 
-from django.db.models import Q
+from django.db.models import PROTECT, Model, Q
 
 from tequio.people.models import Institution, Post
-from tequio.plans.models import Commitment, ImportedDocument, Party, Share
+from tequio.plans.models import ActionPlan, Commitment, ImportedDocument, Party, Share
 
 
 @dataclass(frozen=True)
@@ -52,3 +52,10 @@ def named_only_by(drafts: Sequence[Commitment]) -> tuple[list[Institution], list
     return list(bodies.filter(named)), list(
         posts.exclude(pk__in=elsewhere.values("post")).select_related("institution")
     )
+
+
+def find_needing(plan: ActionPlan) -> Model | None:
+    """Return something that keeps a plan from being deleted: the plan that follows it, or a row of a room above."""
+    pointing = (one.field for one in plan._meta.related_objects if one.on_delete is PROTECT)
+    others = (one for one in pointing if one.model is ActionPlan or one.model._meta.app_label != "plans")
+    return next(filter(None, (one.model._base_manager.filter(**{one.name: plan}).first() for one in others)), None)

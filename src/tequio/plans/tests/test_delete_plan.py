@@ -10,7 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from tequio.kit import clock
-from tequio.kit.policy import Denied, Refused
+from tequio.kit.policy import Denied
 from tequio.people.models import Institution, Post
 from tequio.planreader.tests.documents import HERE
 from tequio.plans import actions, queries
@@ -80,12 +80,16 @@ def test_a_plan_stays_while_one_of_its_commitments_was_ever_public(world: Simple
 
 
 @pytest.mark.postgres
-def test_a_plan_stays_whole_while_another_follows_it(world: SimpleNamespace, at: datetime) -> None:
+def test_a_plan_stays_whole_while_another_follows_it(world: SimpleNamespace, at: datetime, client: Client) -> None:
     first = worlds.plan(world, at, name="El primero")
     worlds.lab(world, first, at)
     ActionPlan.objects.filter(pk=worlds.plan(world, at, name="El segundo").pk).update(predecessor=first)
 
-    with pytest.raises(Refused):
+    with pytest.raises(Denied, match="El segundo"):
         actions.delete_plan(plan=first, **world.by)
+    client.force_login(world.coordination.user)
+    edit, delete = (reverse(f"plans:{one}_plan", args=["nl", first.public_id]) for one in ("edit", "delete"))
+    page = client.get(edit).text
+    assert (delete in page, "«El segundo» dependa" in page, client.get(delete).status_code) == (False, True, 403)
 
     assert first.commitments.count() == 1

@@ -10,7 +10,9 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
+from tequio.contributions import queries as contributions
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -114,11 +116,22 @@ def withdraw_commitment(request: Request, public_id: str) -> HttpResponse:
             "Nobody outside will see its text, milestones or evidence. The public record will show that it was "
             "public, and your reason."
         ),
+        warnings=_warn_of_unanswered(found),
         button=_("Withdraw"),
         is_danger=True,
         back=Link(found.title, reverse("plans:edit_commitment", args=[request.jurisdiction.slug, public_id])),
         done=_("The commitment is no longer public. The record keeps what was stated."),
     )
+
+
+def _warn_of_unanswered(found: Commitment) -> list[Link]:
+    waiting = contributions.count_talk(found.urn)[1]
+    said = ngettext(
+        "%(n)s question or comment has no answer. It leaves the to-do lists until this is published again.",
+        "%(n)s questions or comments have no answer. They leave the to-do lists until this is published again.",
+        waiting,
+    )
+    return [Link(said % {"n": waiting}, found.get_absolute_url())] if waiting else []
 
 
 def _split_checks(found: Commitment) -> dict[str, Any]:

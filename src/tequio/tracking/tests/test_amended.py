@@ -8,6 +8,7 @@ from decimal import Decimal
 import pytest
 from django.urls import reverse
 
+from tequio.contributions.tests import worlds as talk
 from tequio.kit import clock
 from tequio.kit.policy import Denied
 from tequio.people import queries as people
@@ -169,3 +170,18 @@ def test_splitting_and_reweighing_from_their_pages(story, at, client_of):
     with clock.frozen(at + DAY):
         done = browser.post(reverse("plans:amend", args=[*place, "pesos"]), weights | {"reason": "Así."}, follow=True)
     assert "Norte: igual que los demás → 12.5" in done.text
+
+
+def test_withdrawing_instead_says_how_many_questions_leave_the_desks(story, at, client_of):
+    def count_asked():
+        return sum(asked.public_id in one.uid for source in people.duties.ask(story.liaison, at) for one in source)
+
+    url = reverse("plans:withdraw_commitment", args=[story.jurisdiction.slug, story.lab.public_id])
+    assert "sin respuesta" not in client_of(story.coordination).get(url).text
+    asked, _token = talk.ask(story, story.silent, at)
+    assert "1 pregunta o comentario sin respuesta" in client_of(story.coordination).get(url).text
+    before = count_asked()
+    plans.withdraw_commitment(commitment=story.lab, reason="Un momento.", **story.by)
+    meanwhile = count_asked()
+    plans.publish_commitment(commitment=story.lab, reason="De nuevo.", **story.by)
+    assert (before, meanwhile, count_asked()) == (1, 0, 1)
