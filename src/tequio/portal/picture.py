@@ -162,8 +162,8 @@ def _finish_card(canvas: Canvas, source: str, notice: str) -> bytes:
 
 def _draw_in_one_column(canvas: Canvas, card: Card) -> None:
     _x, y = canvas.write((LEFT, 86), card.title, ("heading", 38), INK, most=2)
-    size = 68 if len(card.headline) < 30 else 48 if len(card.headline) < 46 else 40
-    _x, y = canvas.write((LEFT, y + 14), card.headline, ("heading", size), DYES.get(card.dye, INK))
+    size = next((size for most, size in ((30, 68), (46, 48), (56, 40)) if len(card.headline) < most), 30)
+    _x, y = canvas.write((LEFT, y + 14), card.headline, ("heading", size), DYES.get(card.dye, INK), most=2)
     font = ("text", 28 if len(card.detail) < 140 else 23)
     _x, y = canvas.write((LEFT, y + 8), card.detail, font, COCHINEAL if card.is_warning else INK, most=2)
     _x, y = canvas.write((LEFT, y + 4), card.answerers, ("bold", 28), INK)

@@ -64,8 +64,13 @@ class Verdict(Case):
         return replace(self, on=on, disputes=(), judged=(), amendments=amended, **then)
 
     @property
+    def caveat_in_words(self) -> str:
+        """For a list that gives its days of delay instead of its headline or its word."""
+        return plans.write_caveat(self.caveat)
+
+    @property
     def headline(self) -> str:
-        return f"{super().headline} {plans.write_caveat(self.caveat)}".strip()
+        return f"{super().headline} {self.caveat_in_words}".strip()
 
     @property
     def word(self) -> str:

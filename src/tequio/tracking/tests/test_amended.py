@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+import re
 from datetime import UTC, date, datetime
 from decimal import Decimal
 
 import pytest
 from django.urls import reverse
+from PIL.ImageDraw import ImageDraw
 
 from tequio.contributions.tests import worlds as talk
 from tequio.kit import clock
@@ -185,3 +187,16 @@ def test_withdrawing_instead_says_how_many_questions_leave_the_desks(story, at, 
     meanwhile = count_asked()
     plans.publish_commitment(commitment=story.lab, reason="De nuevo.", **story.by)
     assert (before, meanwhile, count_asked()) == (1, 0, 1)
+
+
+def test_lists_of_delays_and_the_shared_picture_do_not_lose_the_caveat(story, at, client_of, monkeypatch):
+    worlds.report(story.silent, "stuck", story.liaison, at, "Falta gente.")
+    amend(story, "drop", story.last)
+    reweigh(story)
+    anybody, written = client_of(None), []
+    for url in ("/?page=1", "/atrasados/"):
+        assert "Se le quitó un paso pendiente." in anybody.get(url).text
+    monkeypatch.setattr(ImageDraw, "text", lambda _pen, _at, line, *_more, **_named: written.append(line))
+    picture = re.search(r'og:image" content="([^"]+)', anybody.get(story.lab.get_absolute_url()).text)[1]
+    assert anybody.get(picture).status_code == 200
+    assert "cuando ya tenía atraso." in " ".join(written)
