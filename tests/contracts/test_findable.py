@@ -31,7 +31,12 @@ FOUND_WITH = {
     "the call that it answers": ("forum.interest",),
     "its event": ("gatherings.table", "training.survey"),
     "its report": ("reports.edition",),
-    "its commitment": ("tracking.filledformat", "tracking.formatevidence", "tracking.indicatorformat"),
+    "its commitment": (
+        "plans.amendment",
+        "tracking.filledformat",
+        "tracking.formatevidence",
+        "tracking.indicatorformat",
+    ),
     "what cites it": ("copies.linkcopy", "files.file"),
     "the section that lists it": (
         "ark.continuation",
