@@ -28,7 +28,7 @@ urlpatterns = [
     re_path(rf"{WORK_ROUTE}/derivar/$", views.fork_work, name="fork_work"),
     re_path(rf"{WORK_ROUTE}/paso/$", views.move_work, name="move_work"),
     re_path(rf"{WORK_ROUTE}/devolver/$", views.return_work, name="return_work"),
-    re_path(rf"{WORK_ROUTE}/retirar/$", views.PAGES.withdraw, name="withdraw_work"),
+    re_path(rf"{WORK_ROUTE}/retirar/$", views.withdraw_work, name="withdraw_work"),
     re_path(rf"{WORK_ROUTE}/publicar/$", views.PAGES.publish, name="publish_work"),
     re_path(rf"{WORK_ROUTE}/eliminar/$", views.PAGES.delete, name="delete_work"),
     *stories.urlpatterns,

@@ -206,5 +206,12 @@ def return_work(request: Request, public_id: str) -> HttpResponse:
     )
 
 
+@login_required
+def withdraw_work(request: Request, public_id: str) -> HttpResponse:
+    """Take a work from the public. This address also deletes a draft, as it did in 0.2.0."""
+    is_public = queries.find_work(request, Work, public_id).is_public
+    return (PAGES.withdraw if is_public else PAGES.delete)(request, public_id)
+
+
 def _reviews(request: Request) -> bool:
     return bool(policies.can_run_lab(request.actor, request.jurisdiction))
