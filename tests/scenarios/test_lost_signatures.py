@@ -15,6 +15,7 @@ from tequio.agreements.pacts import actions as pacts
 from tequio.agreements.pacts import policies
 from tequio.agreements.pacts.queries import reading
 from tequio.agreements.tests import worlds_pacts
+from tequio.ark.queries.offered import is_outdated
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.tests.checks import saved, stated
 from tequio.formalities.tests.worlds_signing import scan
@@ -26,6 +27,7 @@ from tequio.kit import clock
 from tequio.practices.rulings.actions import publish_ruling
 from tequio.practices.tests import worlds as calls
 from tequio.practices.tests import worlds_rulings, worlds_scoring
+from tequio.record.queries.since import mark_present
 from tests.refusals import denied, refused
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
@@ -45,7 +47,7 @@ def untick(paper: Any, world: Any, at: datetime, numbers: Any = (2,)) -> None:
     signing.correct_sheet(instrument=paper, numbers=numbers, reason="No firmó.", actor=world.coordination, at=at)
 
 
-def test_an_act_lacks_signatures_again_and_its_package_has_no_scan(at: datetime) -> None:
+def test_an_act_lacks_signatures_again_and_neither_package_nor_ark_offers_its_scan(at: datetime) -> None:
     def list_package() -> str:
         answer: Any = Client().get(act.session.address("act_package"))
         return " ".join(zipfile.ZipFile(BytesIO(answer.getvalue())).namelist())
@@ -54,7 +56,11 @@ def test_an_act_lacks_signatures_again_and_its_package_has_no_scan(at: datetime)
     act: Any = worlds_acts.frozen(worlds.secretariat(world, at), at)
     scan(act.instrument, world.coordination, at)
     assert ("escaneo" in list_package(), "Faltan firmas" in read(act)) == (True, False)
-    untick(act.instrument, world, at, range(1, 8))
+    since = mark_present()
+    untick(act.instrument, world, at)
+    assert not is_outdated(world.jurisdiction, since, [])
+    untick(act.instrument, world, at, (1, 3, 4, 5, 6, 7))
+    assert is_outdated(world.jurisdiction, since, [])
     assert ("escaneo" in list_package(), "Faltan firmas" in read(act), "No firmó." in read(act)) == (False, True, True)
 
 
