@@ -180,6 +180,8 @@ class RemovalForm(RefusableForm):
 class RecipientsForm(RefusableForm):
     """Institutions to ask."""
 
+    NEEDED = ("pasted", "institutions")
+
     pasted = forms.CharField(
         label=_("Paste a list"),
         help_text=_(

@@ -16,6 +16,9 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
 
 _IS_OVER = _("The diagnosis is published: the institutions asked and their answers can no longer be changed.")
+IS_ACTIVATED = _("The comptroller's office has already activated the form: it cannot be changed or removed.")
+IS_EMPTY = _("Add its institutions first.")
+HAS_ANSWERED = _("This institution has answered and cannot be removed. If it is listed twice, merge the two.")
 _IS_GONE = _("The diagnosis was withdrawn. Its page says why.")
 
 
@@ -100,6 +103,15 @@ def takes_answers(diagnosis: Diagnosis, at: datetime) -> Decision:
     if diagnosis.jurisdiction.day_of(at) > diagnosis.closes_on:
         return no(_("The time to answer is over. The coordination can give more days."))
     return YES if diagnosis.questionnaire.is_open else no(_("This questionnaire takes no answers now."))
+
+
+def find_publishing_obstacle(diagnosis: Diagnosis) -> str:
+    """Say why a diagnosis that `queries.diagnoses()` read cannot be published yet, or nothing."""
+    if not queries.count_progress(diagnosis).answered:
+        return str(_("No institution has answered yet."))
+    if any(one.name is None for one in queries.list_wordings(diagnosis)):
+        return str(_("Some topics have not been read yet: group them first."))
+    return ""
 
 
 def _is_active(area: Area) -> Decision:

@@ -192,6 +192,8 @@ class MomentForm(forms.Form):
 class LessonRowForm(forms.Form):
     """Something that everybody takes away."""
 
+    NEEDED = ("kind",)
+
     pk = forms.IntegerField(required=False, widget=forms.HiddenInput)
     kind = forms.ChoiceField(label=_("What it is"), choices=LessonKind.choices, required=False)
     text = forms.CharField(label=_("What"), required=False, widget=forms.Textarea(attrs={"rows": 2}))

@@ -221,6 +221,8 @@ class AddressForm(RefusableForm):
 class OutcomeForm(RefusableForm):
     """What becomes of some wanted data."""
 
+    NEEDED = ("promised_on", "dataset")
+
     outcome = forms.ChoiceField(label=_("What is decided"), choices=Outcome.choices, widget=forms.RadioSelect)
     promised_on = forms.DateField(label=_("If they will be opened: by what date"), required=False, widget=DayInput())
     dataset = forms.ModelChoiceField(

@@ -12,8 +12,13 @@ from django.utils.translation import gettext as _
 
 from tequio.catalogue.machines import events, queries
 from tequio.catalogue.machines.models import Source, Token
-from tequio.catalogue.machines.policies import can_publish_unattended, can_set_machine, can_stop_machine
-from tequio.catalogue.machines.vocab import FINE, MOST_FAILURES, MOST_TOKENS, PREFIX, Fetched, Outcome
+from tequio.catalogue.machines.policies import (
+    can_publish_unattended,
+    can_set_machine,
+    can_stop_machine,
+    find_token_obstacle,
+)
+from tequio.catalogue.machines.vocab import FINE, MOST_FAILURES, PREFIX, Fetched, Outcome
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.uploads import actions as uploads
 from tequio.catalogue.uploads.models import Upload
@@ -30,8 +35,8 @@ def make_token(*, dataset: Dataset, name: str, publishes: bool = False, actor: A
     """Let a program send files for a dataset; return its secret, which is kept nowhere."""
     dataset = lock_row(Dataset.objects, dataset.pk)
     require(can_set_machine(actor, dataset))
-    if dataset.tokens.count() >= MOST_TOKENS:
-        raise Refused(None, _("A dataset has at most %(count)s tokens. Revoke one first.") % {"count": MOST_TOKENS})
+    if obstacle := find_token_obstacle(dataset):
+        raise Refused(None, obstacle)
     made = PREFIX + secret.make()
     token = Token.objects.create(
         dataset=dataset,

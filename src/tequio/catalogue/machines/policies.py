@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.machines import queries
 from tequio.catalogue.machines.models import Source
+from tequio.catalogue.machines.vocab import MOST_TOKENS
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.policies.datasets import can_change_dataset, can_open_data
 from tequio.catalogue.uploads.models import Upload
@@ -46,3 +47,9 @@ def can_publish_unattended(actor: Actor, upload: Upload, at: datetime) -> Decisi
     if is_asked and is_fresh and follows and upload.is_clean and not is_overtaken:
         return can_publish_upload(actor, upload)
     return no(_("This file is waiting for somebody to review and publish it."))
+
+
+def find_token_obstacle(dataset: Dataset) -> str:
+    """Say why a dataset takes no further token, or nothing."""
+    said = _("A dataset has at most %(count)s tokens. Revoke one first.")
+    return str(said % {"count": MOST_TOKENS}) if dataset.tokens.count() >= MOST_TOKENS else ""

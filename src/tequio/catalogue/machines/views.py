@@ -16,7 +16,7 @@ from django.views.decorators.http import require_POST, require_safe
 from tequio.catalogue.machines import actions, queries, tasks
 from tequio.catalogue.machines.forms import SourceForm, TokenForm
 from tequio.catalogue.machines.models import Source
-from tequio.catalogue.machines.policies import can_set_machine, can_stop_machine
+from tequio.catalogue.machines.policies import can_set_machine, can_stop_machine, find_token_obstacle
 from tequio.catalogue.machines.vocab import FINE, MOST_FAILURES
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.uploads.queries.receiving import MB, most_at_once, most_bytes
@@ -66,6 +66,7 @@ def make_token(request: Request, public_id: str) -> HttpResponse:
             "A program uses it to send files for this dataset in the name of your role, for as long as you hold it."
         ),
         button=_("Make a token"),
+        obstacle=find_token_obstacle(dataset),
         back=_link_back(dataset),
         then=lambda secret: keep_private(shown(secret=secret, **_describe_use(request, dataset, secret))),
     )

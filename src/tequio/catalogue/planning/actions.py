@@ -156,8 +156,8 @@ def remove_line(*, plan: PublicationPlan, line: PlanLine, reason: str = "", acto
     plan = WORKFLOW.lock(plan)
     require(WORKFLOW.can_change(actor, plan))
     line, text = _find_line(plan, line), queries.write_plan_text(plan)[1]
-    if plan.is_public and plan.lines.count() == 1:
-        raise Refused(None, _("A public plan keeps at least one dataset: add another before you remove this one."))
+    if obstacle := policies.find_removal_obstacle(plan):
+        raise Refused(None, obstacle)
     line.delete()
     WORKFLOW.save_revision(plan, reason, None, actor, at, before=text, removed=line.title)
 

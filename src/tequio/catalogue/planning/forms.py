@@ -51,6 +51,8 @@ class RemoveLineForm(RefusableForm):
 class LineForm(RefusableForm):
     """A dataset of a plan."""
 
+    NEEDED = ("title",)
+
     dataset = forms.ModelChoiceField(
         Dataset.objects.none(), label=_("Dataset"), empty_label=_("It is not on this site yet"), required=False
     )

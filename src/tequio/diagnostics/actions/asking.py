@@ -99,9 +99,7 @@ def remove_recipient(*, recipient: Recipient, actor: Actor, at: datetime) -> Non
     recipient = _lock_recipient(recipient)
     require(policies.can_keep_recipients(actor, recipient.area))
     if recipient.answered_on:
-        raise Refused(
-            None, _("This institution has answered and cannot be removed. If it is listed twice, merge the two.")
-        )
+        raise Refused(None, policies.HAS_ANSWERED)
     trace = events.RecipientsChanged(**_name_subject(recipient.area.diagnosis), before={"name": recipient.name})
     recipient.delete()
     audit(trace, actor=actor, at=at)
@@ -126,7 +124,7 @@ def activate_area(
     if area.activated_on > today:
         raise Refused("activated_on", _("This day has not come yet."))
     if not waiting:
-        raise Refused(None, _("Add its institutions first."))
+        raise Refused(None, policies.IS_EMPTY)
     area.save()
     _send_links(area, waiting, at)
     fact = events.AreaActivated(

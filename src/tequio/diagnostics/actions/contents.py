@@ -39,10 +39,7 @@ def save_area(
     _take_words(area, values, needed=("name", "comptroller"))
     _check_institution(diagnosis, area.comptroller, "comptroller")
     if held not in (None, area.comptroller.current_id):
-        raise Refused(
-            "comptroller",
-            _("The comptroller's office has already activated the form: it cannot be changed or removed."),
-        )
+        raise Refused("comptroller", policies.IS_ACTIVATED)
     others = [fold(one.name) for one in diagnosis.areas.exclude(pk=area.pk)]
     if fold(area.name) in others:
         raise Refused("name", _("The diagnosis has this one already."))
@@ -109,9 +106,7 @@ def remove_part(*, part: Area | Note | Recommendation, reason: str = "", actor: 
     if isinstance(part, Area):
         require(policies.can_change_areas(actor, diagnosis))
         if _lock_area(part).activated_on:
-            raise Refused(
-                None, _("The comptroller's office has already activated the form: it cannot be changed or removed.")
-            )
+            raise Refused(None, policies.IS_ACTIVATED)
     before = queries.write_text(diagnosis)[1]
     type(part).objects.filter(pk=part.pk).delete()
     _state_change(diagnosis, before, reason, what=part, actor=actor, at=at)

@@ -173,10 +173,8 @@ def publish_diagnosis(*, diagnosis: Diagnosis, actor: Actor, at: datetime) -> Di
         return diagnosis
     whole = reload_row(queries.diagnoses(), diagnosis.pk)
     progress = queries.count_progress(whole)
-    if not progress.answered:
-        raise Refused(None, _("No institution has answered yet."))
-    if any(one.name is None for one in queries.list_wordings(diagnosis)):
-        raise Refused(None, _("Some topics have not been read yet: group them first."))
+    if obstacle := policies.find_publishing_obstacle(whole):
+        raise Refused(None, obstacle)
     diagnosis.figures, diagnosis.state = queries.count_figures(whole), DiagnosisState.PUBLISHED
     diagnosis.save()
     Recipient.objects.filter(area__diagnosis=diagnosis).update(email="")

@@ -12,6 +12,7 @@ from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 from django.views.decorators.http import require_POST, require_safe
 
 from tequio.diagnostics import actions, exports, forms, policies, queries
@@ -89,6 +90,7 @@ def activate_area(request: Request, public_id: str) -> HttpResponse:
         partial(actions.activate_area, area=area),
         title=title,
         lede=_("Each institution with an email address gets its link now. Everybody will see who has not answered."),
+        **_describe_activation(area),
         button=title,
         back=_lead_to(area),
         done=_("The form is active. Give the link, or the form on paper, to those without an email address."),
@@ -154,6 +156,7 @@ def remove_recipient(request: Request, public_id: str) -> HttpResponse:
         partial(actions.remove_recipient, recipient=one),
         title=_("Take out “%(name)s”?") % {"name": one},
         lede=_("Its link stops working, and it no longer counts among those that were asked."),
+        obstacle=one.answered_on and policies.HAS_ANSWERED,
         button=_("Take it out"),
         is_danger=True,
         back=_lead_to(one.area),
@@ -167,6 +170,16 @@ def find_recipient(request: Request, public_id: str) -> Recipient:
     found = get_object_or_404(queries.recipients(), area__in=known, public_id=public_id)
     require(policies.can_keep_recipients(request.actor, found.area))
     return found
+
+
+def _describe_activation(area: Area) -> dict[str, Any]:
+    addresses = list(area.recipients.values_list("email", flat=True))
+    count = sum(map(bool, addresses))
+    said = ngettext("%(n)s institution is told by email.", "%(n)s institutions are told by email.", count)
+    return {
+        "warnings": [Link(said % {"n": count}, "")] if count else [],
+        "obstacle": not addresses and policies.IS_EMPTY,
+    }
 
 
 def _count_recipients(every: list[Recipient]) -> dict[str, int]:

@@ -106,6 +106,7 @@ def open_diagnosis(request: Request, public_id: str) -> HttpResponse:
         ),
         button=title,
         back=_back_to(diagnosis),
+        obstacle=actions.WORKFLOW.find_obstacle(diagnosis, "publish", now()),
         done=_("It is open: each comptroller's office can activate the form now."),
     )
 
@@ -114,21 +115,14 @@ def open_diagnosis(request: Request, public_id: str) -> HttpResponse:
 def publish_diagnosis(request: Request, public_id: str) -> HttpResponse:
     """Publish the whole, after saying what it still lacks."""
     diagnosis, title = _find_own(request, public_id), _("Publish the diagnosis")
-    silent = (progress := queries.count_progress(diagnosis)).asked - progress.answered
-    lacks = (
-        (silent, _("Institutions that have not answered, and no longer can: %(n)s.") % {"n": silent}),
-        (policies.takes_answers(diagnosis, now()), _("The time to answer is not over: publishing ends it.")),
-        (not all(one.activated_on for one in diagnosis.areas.all()), _("A jurisdiction never activated the form.")),
-        (not diagnosis.theory, _("It has no theoretical part yet.")),
-        (not diagnosis.recommendations.all(), _("It recommends nothing yet.")),
-    )
     return answer_form(
         request,
         RefusableForm(posted(request)),
         partial(actions.publish_diagnosis, diagnosis=diagnosis),
         title=title,
         lede=_("The form closes, the figures become final, and the email addresses are erased."),
-        warnings=[Link(said, "") for is_so, said in lacks if is_so],
+        warnings=_list_lacks(diagnosis),
+        obstacle=policies.find_publishing_obstacle(diagnosis),
         button=title,
         back=_back_to(diagnosis),
         then=redirect,
@@ -162,7 +156,7 @@ def change_part(request: Request, kind: str, public_id: str) -> HttpResponse:
     """Change a jurisdiction, a note or a recommendation."""
     part = _find_part(request, kind, public_id)
     way_out = Link(_("Take it out"), reverse("diagnostics:remove", args=[request.jurisdiction.slug, kind, public_id]))
-    return _answer_part(request, part.diagnosis, kind, part, links=[way_out])
+    return _answer_part(request, part.diagnosis, kind, part, links=[] if _is_activated(part) else [way_out])
 
 
 @login_required
@@ -175,12 +169,25 @@ def remove_part(request: Request, kind: str, public_id: str) -> HttpResponse:
         forms.RemovalForm(posted(request), is_public=diagnosis.is_public if is_area else diagnosis.is_published),
         partial(actions.remove_part, part=part),
         title=_("Take out “%(name)s”?") % {"name": part},
-        goes=list(part.recipients.all()) if is_area else (),
+        goes=list(part.recipients.all()) if is_area and not part.activated_on else (),
+        obstacle=_is_activated(part) and policies.IS_ACTIVATED,
         button=_("Take it out"),
         is_danger=True,
         back=_back_to(diagnosis),
         done=_("It was taken out."),
     )
+
+
+def _list_lacks(diagnosis: Diagnosis) -> list[Link]:
+    silent = (progress := queries.count_progress(diagnosis)).asked - progress.answered
+    lacks = (
+        (silent, _("Institutions that have not answered, and no longer can: %(n)s.") % {"n": silent}),
+        (policies.takes_answers(diagnosis, now()), _("The time to answer is not over: publishing ends it.")),
+        (not all(one.activated_on for one in diagnosis.areas.all()), _("A jurisdiction never activated the form.")),
+        (not diagnosis.theory, _("It has no theoretical part yet.")),
+        (not diagnosis.recommendations.all(), _("It recommends nothing yet.")),
+    )
+    return [Link(said, "") for is_so, said in lacks if is_so]
 
 
 def _answer_part(request: Request, diagnosis: Diagnosis, kind: str, part: Any, **more: Any) -> HttpResponse:
@@ -198,6 +205,10 @@ def _find_part(request: Request, kind: str, public_id: str) -> Any:
     part = get_object_or_404(found, diagnosis__jurisdiction=request.jurisdiction, public_id=public_id)
     require(policies.can_change_diagnosis(request.actor, part.diagnosis))
     return part
+
+
+def _is_activated(part: Any) -> bool:
+    return isinstance(part, Area) and part.activated_on is not None
 
 
 def _find_own(request: Request, public_id: str) -> Diagnosis:

@@ -19,6 +19,8 @@ _LONG = forms.Textarea(attrs={"rows": 4})
 class TableForm(RefusableForm):
     """A table's theme, what it starts from and what it comes to."""
 
+    NEEDED = ("reason",)
+
     theme = forms.CharField(label=_("Theme or axis"), max_length=LONGEST_TITLE)
     inputs = forms.CharField(
         label=TEXTS["inputs"],

@@ -121,7 +121,7 @@ def settle_drafts(request: Request, noun: str, is_deleting: bool) -> HttpRespons
         form,
         partial(actions.settle_drafts, drafts=drafts, is_deleting=is_deleting),
         title=title,
-        lede=_("Drafts: %(n)s.") % {"n": len(drafts)},
+        lede=" ".join([_("Drafts: %(n)s.") % {"n": len(drafts)}, *[_("They are deleted for good.")] * is_deleting]),
         warnings=[Link(str(one), one.get_absolute_url()) for one in drafts],
         button=title,
         is_danger=is_deleting,

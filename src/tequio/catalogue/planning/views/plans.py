@@ -105,7 +105,7 @@ def remove_line(request: Request, public_id: str, line_id: str) -> HttpResponse:
     line = get_object_or_404(plan.lines, public_id=line_id)
     form, title = forms.RemoveLineForm(posted(request), plan=plan), _("Remove from the plan")
     words: dict[str, Any] = {"title": title, "lede": line, "button": title, "done": _("The plan was saved.")}
-    remove = partial(actions.remove_line, plan=plan, line=line)
+    remove, words["obstacle"] = partial(actions.remove_line, plan=plan, line=line), policies.find_removal_obstacle(plan)
     return answer_form(request, form, remove, back=link_to(plan), is_danger=True, **words)
 
 
