@@ -5,7 +5,6 @@ from __future__ import annotations
 import pytest
 from django.core.cache import cache
 
-from tequio.config.api import root
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people import actions
@@ -70,14 +69,13 @@ def test_says_which_figures_take_its_place(world, here, client_of):
 
 @pytest.mark.slow
 @pytest.mark.django_db(transaction=True)
-def test_gives_the_monitor_no_ground_unless_it_goes_unsaid(live_server, settings, tmp_path, monkeypatch, at):
+def test_gives_the_monitor_no_ground_unless_it_goes_unsaid(live_server, settings, tmp_path, at):
     def look(state):
         cache.clear()
         asked = Asked(pages=0, files=0, per_minute=1_000_000, rest=lambda _seconds: None)
         found = watch(live_server.url, tmp_path / state, asked, edition="", now=clock.now).findings
         return " ".join(str(one.values) for one in found if one.verdict == "SAYS OTHERWISE")
 
-    monkeypatch.setattr(root.throttle, "most", 1_000_000)
     settings.BASE_URL, settings.LOG_ORIGIN = live_server.url, "log.example/bitacora"
     settings.LOG_ROOT, settings.KEYS_ROOT = tmp_path / "log", tmp_path / "keys"
     with clock.frozen(at):
