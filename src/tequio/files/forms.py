@@ -26,10 +26,12 @@ class SharingForm(RefusableForm):
         ),
     )
 
-    def __init__(self, *args: Any, has_part: bool, **kwargs: Any) -> None:
+    def __init__(self, *args: Any, has_part: bool, is_unclean: bool = False, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        if not has_part:
-            asked: Any = self.fields["sharing"]
+        asked: Any = self.fields["sharing"]
+        if is_unclean:
+            asked.choices = [(Sharing.NONE.value, Sharing.NONE.label)]
+        elif not has_part:
             asked.choices = [one for one in Sharing.choices if one[0] != Sharing.PART]
 
 

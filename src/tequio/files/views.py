@@ -104,7 +104,8 @@ def _choose_form(request: FileRequest, found: Screening) -> tuple[RefusableForm,
     if "shows_personal_data" in request.POST or (found.needs_answer and "sharing" not in request.POST):
         return ScanReviewForm(posted(request)), actions.review_scans
     start = {"sharing": found.sharing, "reason": found.reason}
-    return SharingForm(posted(request), has_part=bool(found.left_out), initial=start), actions.decide_sharing
+    form = SharingForm(posted(request), has_part=bool(found.left_out), is_unclean=found.file.is_unclean, initial=start)
+    return form, actions.decide_sharing
 
 
 def _find_next_page(found: Screening) -> str:

@@ -8,6 +8,7 @@ import pikepdf
 import pytest
 
 from tequio.files import actions, disk, publiccopy, queries, storage, tasks
+from tequio.files.forms import SharingForm
 from tequio.files.models import Blob, File
 from tequio.files.tests import makers
 from tequio.files.tests.test_keep import Office
@@ -92,6 +93,12 @@ def test_what_cannot_be_cleaned_is_withheld_and_waits_on_a_desk_that_cannot_show
         actions.decide_sharing(file=file, sharing=Sharing.WHOLE, **said)
     actions.decide_sharing(file=file, sharing=Sharing.NONE, **said)
     assert queries.undecided(reviewer) == []
+
+
+def test_what_cannot_be_cleaned_is_not_offered_to_be_shown() -> None:
+    offered = [one for one in Sharing.values if f'value="{one}"' in str(SharingForm(has_part=True, is_unclean=True))]
+
+    assert offered == [Sharing.NONE]
 
 
 def test_bytes_that_cannot_be_read_today_hide_nothing(at: datetime, monkeypatch: pytest.MonkeyPatch) -> None:
