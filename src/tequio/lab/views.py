@@ -38,7 +38,7 @@ from tequio.web.ways import Link
 PAGES = WorkflowPages(
     actions.WORKFLOW,
     lambda request, public_id: queries.find_work(request, Work, public_id),
-    lambda request, **_keys: reverse("lab:own_works", args=[request.jurisdiction.slug]),
+    lambda request, public_id: reverse("lab:own_works", args=[request.jurisdiction.slug]),
 )
 NEWEST = 6
 _SENT = _("It was sent for review. You will get an email with the answer.")

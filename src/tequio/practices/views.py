@@ -23,7 +23,7 @@ from tequio.web.page import canonical, page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
 
-PAGES = WorkflowPages(actions.WORKFLOW, queries.find_signed_call, lambda request, **_keys: CALLS.link(request).url)
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_signed_call, lambda request, public_id: CALLS.link(request).url)
 
 
 @require_safe

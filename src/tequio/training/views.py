@@ -127,4 +127,4 @@ def edit_cycle(request: Request, public_id: str = "") -> HttpResponse:
     )
 
 
-CYCLE_PAGES = WorkflowPages(actions.CYCLE_WORKFLOW, find_cycle, lambda request, **_keys: CYCLES.link(request).url)
+CYCLE_PAGES = WorkflowPages(actions.CYCLE_WORKFLOW, find_cycle, lambda request, public_id: CYCLES.link(request).url)

@@ -153,4 +153,4 @@ def _find_draft(request: Request, public_id: str) -> Ranking:
     return ranking
 
 
-PAGES = WorkflowPages(actions.WORKFLOW, _find_ranking, lambda request, **_keys: RANKINGS.link(request).url)
+PAGES = WorkflowPages(actions.WORKFLOW, _find_ranking, lambda request, public_id: RANKINGS.link(request).url)

@@ -29,7 +29,7 @@ def find_call(request: Request, public_id: str) -> Consultation:
     return get_object_or_404(queries.consultations_for(request.actor, request.jurisdiction), public_id=public_id)
 
 
-PAGES = WorkflowPages(actions.WORKFLOW, find_call, lambda request, **_keys: CONSULTATIONS.link(request).url)
+PAGES = WorkflowPages(actions.WORKFLOW, find_call, lambda request, public_id: CONSULTATIONS.link(request).url)
 
 
 @login_required

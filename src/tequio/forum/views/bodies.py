@@ -31,7 +31,7 @@ from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
-PAGES = WorkflowPages(actions.WORKFLOW, queries.find_body, lambda request, **_keys: BODIES.link(request).url)
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_body, lambda request, public_id: BODIES.link(request).url)
 
 
 @require_safe

@@ -225,4 +225,4 @@ def _find_sheet(request: Request, public_id: str) -> PracticeSheet:
     return sheet
 
 
-PAGES = WorkflowPages(actions.WORKFLOW, _find_sheet, lambda request, **_keys: PRACTICES.link(request).url)
+PAGES = WorkflowPages(actions.WORKFLOW, _find_sheet, lambda request, public_id: PRACTICES.link(request).url)

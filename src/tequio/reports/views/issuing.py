@@ -23,7 +23,7 @@ from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
-PAGES = WorkflowPages(actions.WORKFLOW, find_report, lambda request, **_keys: REPORTS.link(request).url)
+PAGES = WorkflowPages(actions.WORKFLOW, find_report, lambda request, public_id: REPORTS.link(request).url)
 
 
 @login_required

@@ -26,7 +26,7 @@ from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
-PAGES = WorkflowPages(actions.WORKFLOW, queries.find_material, lambda request, **_keys: MATERIALS.link(request).url)
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_material, lambda request, public_id: MATERIALS.link(request).url)
 
 
 @require_safe

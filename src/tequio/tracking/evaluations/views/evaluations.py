@@ -248,7 +248,7 @@ def _attach_form(request: Request, held: Evaluation) -> AttachForm | None:
 PAGES = WorkflowPages(
     actions.WORKFLOW,
     lambda request, public_id, slug, evaluation_id: _find_evaluation(request, public_id, evaluation_id),
-    lambda request, public_id, slug, **_keys: reverse(
+    lambda request, public_id, slug, evaluation_id: reverse(
         "tracking:evaluations", args=[request.jurisdiction.slug, public_id, slug]
     ),
 )
