@@ -97,3 +97,9 @@ def test_is_taken_down_from_the_sheets_page_and_only_its_hash_and_the_reason_sta
     bring(w)
     keeper.post(w.paper.address("instrument_discard"))
     assert not File.objects.filter(title__contains=w.paper.title).exists()
+
+
+def test_is_not_unticked_twice(w):
+    actions.correct_sheet(numbers=[3], reason="No firmó.", **w.by)
+    with refused("Only a signature on paper", "numbers"):
+        actions.correct_sheet(numbers=[3], reason="Otra razón.", **w.by)

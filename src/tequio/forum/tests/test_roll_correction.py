@@ -23,6 +23,7 @@ from tequio.forum.tests.worlds_bodies import nominate
 from tequio.forum.tests.worlds_floor import agreed, noting, opened, voted
 from tequio.kit import clock
 from tequio.kit.canonical import hash_text
+from tequio.kit.policy import Refused
 from tequio.people.tests.kept import kept
 from tequio.people.tests.rows import DAY, HOUR, reread
 from tequio.record import queries as record
@@ -234,3 +235,9 @@ def test_takes_two_pages_from_the_console_and_is_told_in_public(w, client):
     public = html.fromstring(client.get(w.session.address("live")).text)
     assert all(one in public.text_content() for one in ("No vino.", "se anula", "ve qué cambió"))
     assert any("A favor: 5" in one.text_content() for one in public.iter("s"))
+
+
+def test_the_same_correction_is_not_made_twice(w):
+    correct(w, wrong=[w.arrivals[-1]])
+    with pytest.raises(Refused):
+        correct(w, wrong=[w.arrivals[-1]])
