@@ -81,6 +81,8 @@ class PledgeForm(RefusableForm):
 class PracticeForm(RefusableForm):
     """How a practice stands."""
 
+    NEEDED = ("url",)
+
     progress = forms.ChoiceField(label=_("How it stands"), choices=Progress.choices)
     url = forms.URLField(
         label=_("Where it can be seen"),

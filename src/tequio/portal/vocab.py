@@ -28,7 +28,7 @@ GROUPS = {
         """plans.plan-published plans.plan-corrected plans.plan-withdrawn plans.commitment-published
         plans.commitment-corrected plans.commitment-passed-on plans.commitment-withdrawn agreements.pledge-published
         plans.commitment-amended plans.amendment-proposed plans.amendment-withdrawn
-        agreements.pledge-withdrawn agreements.pact-enacted agreements.pact-ended""",
+        agreements.pledge-withdrawn agreements.pact-enacted agreements.pact-ended agreements.pact-resumed""",
     ),
     "fechas": Group(
         _("Changes of dates"),

@@ -101,6 +101,17 @@ class PactEnded(Fact):
     text: str
 
 
+class PactResumed(Fact):
+    """The early end of an agreement was a mistake; its text keeps that end, and says why."""
+
+    name = "agreements.pact-resumed"
+    topic = Topic.PROMISES
+    sentence = _("%(actor)s took back the end of a data agreement: it is in force again.")
+    shown = _PACT
+
+    text: str
+
+
 class PactAmended(Fact):
     """The terms of an agreement gave way to those of an `addendum` that the same parties signed."""
 

@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+from datetime import date
+from typing import Any
+
 from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -76,6 +79,8 @@ class Pact(models.Model):
     # Of an addendum (convenio modificatorio), which restates all terms: the one whose place it takes, and why.
     amends = models.ForeignKey("self", on_delete=models.PROTECT, null=True, blank=True, related_name="addenda")
     motive = models.TextField(blank=True)
+    # Each end that was taken back: its `ended_on` and `reason`, and `on` which day and `why` it was taken back.
+    undone_ends = models.JSONField(default=list, blank=True)
 
     class Meta:
         ordering = ["-pk"]
@@ -101,6 +106,11 @@ class Pact(models.Model):
                 else _("Proposed amending agreement")
             )
         return _("Data agreement %(number)s") % {"number": self.number} if self.number else _("Proposed data agreement")
+
+    @property
+    def former_ends(self) -> list[dict[str, Any]]:
+        """The ends that were taken back, with their days as dates."""
+        return [one | {name: date.fromisoformat(one[name]) for name in ("ended_on", "on")} for one in self.undone_ends]
 
     @property
     def addenda_prefix(self) -> str:

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from datetime import date, datetime
+
 from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements.pacts.models import Pact, PactTemplate, PromisedDataset
@@ -89,14 +91,26 @@ def can_enact_pact(actor: Actor, pact: Pact) -> Decision:
         if pact.is_public:
             return can_recall_pact(actor, pact)
         return no(_("Every party must sign it. If one will not, withdraw it from signature."))
-    if allowed and not pact.is_public and (before := pact.amends) and (paper := pact.instrument):
-        days = [
-            one.signed_on or pact.jurisdiction.day_of(one.settled_at or paper.frozen_at) for one in list_lines(paper)
-        ]
-        # One that ran out since the last signature is still amended.
-        if before.reason or before.state == PactState.SIGNING or max(days) > before.ends_on:
-            return no(_("The agreement that it amends is no longer in force: propose a new one instead."))
+    before = pact.amends if allowed and not pact.is_public else None
+    # One that ran out since the last signature is still amended.
+    if before and (before.reason or before.state == PactState.SIGNING or _find_last_signature(pact) > before.ends_on):
+        return no(_("The agreement that it amends is no longer in force: propose a new one instead."))
     return allowed
+
+
+def is_signed_in_term(pact: Pact) -> Decision:
+    """Tell whether the last signature of an agreement came by its last day, and if not, what is left to do."""
+    if _find_last_signature(pact) <= pact.ends_on:
+        return YES
+    return no(_("It was signed after its term ended. Withdraw it from signature and set a new term."))
+
+
+def _find_last_signature(pact: Pact) -> date:
+    if (paper := pact.instrument) is None:
+        return date.min
+    return max(
+        one.signed_on or pact.jurisdiction.day_of(one.settled_at or paper.frozen_at) for one in list_lines(paper)
+    )
 
 
 def can_end_pact(actor: Actor, pact: Pact) -> Decision:
@@ -105,6 +119,19 @@ def can_end_pact(actor: Actor, pact: Pact) -> Decision:
     if not pact.number or is_over or (pact.state == PactState.SIGNING and not pact.is_public):
         return no(_("Only one that is in force, or came back from signature, can be ended."))
     return can_keep_pacts(actor, pact.jurisdiction_id)
+
+
+def can_resume_pact(actor: Actor, pact: Pact, at: datetime) -> Decision:
+    """Take back an end that somebody gave it: within its term, and while it has all its signatures."""
+    if pact.state != PactState.ENDED or not pact.reason or pact.jurisdiction.day_of(at) > pact.ends_on:
+        return no(_("An end is taken back only before the term of the agreement is over."))
+    if not (allowed := can_keep_pacts(actor, pact.jurisdiction_id)):
+        return allowed
+    if pact.instrument and not all(one.is_signed for one in list_lines(pact.instrument)):
+        return no(_("It lacks a signature, so it cannot be in force again."))
+    if not pact.is_public and pact.amends and find_proposed_addendum(pact.amends):
+        return no(_("An amending agreement is under way already: go on with that one."))
+    return YES
 
 
 def can_link_promise(actor: Actor, promise: PromisedDataset) -> Decision:

@@ -35,6 +35,7 @@ urlpatterns = [
     re_path(rf"{_ONE}/retirar-de-firma/$", course.recall_pact, name="recall_pact"),
     re_path(rf"{_ONE}/en-vigor/$", course.enact_pact, name="enact_pact"),
     re_path(rf"{_ONE}/terminar/$", course.end_pact, name="end_pact"),
+    re_path(rf"{_ONE}/reanudar/$", course.resume_pact, name="resume_pact"),
     re_path(rf"{_ONE}/evidencia/$", course.offer_pact, name="offer_pact"),
     re_path(rf"{_ONE}/conjuntos/{_KEY}/vincular/$", course.link_promise, name="link_promise"),
 ]

@@ -171,3 +171,47 @@ def test_stays_amended_while_its_addendum_loses_a_signature_and_gets_it_again(
     assert (again.state, again.promises.get().dataset, reread(pact).state) == ("in-force", dataset, "amended")
     with pytest.raises(Denied):
         actions.end_pact(pact=pact, reason="Ya no.", **by)
+
+
+@pytest.mark.postgres
+def test_comes_back_from_a_mistaken_end_and_its_page_keeps_that_end(world: SimpleNamespace, at: datetime) -> None:
+    pact, client = worlds.enact(world, at), Client()
+    page = pact.get_absolute_url()
+    actions.end_pact(pact=pact, reason="Cerró el programa.", actor=world.coordination, at=at)
+    with clock.frozen(at + 40 * DAY):
+        client.force_login(world.coordination.user)
+        offered = [f"{page}reanudar/" in get(page, who).text for who in (world.coordination, world.liaison)]
+        answers = [client.post(f"{page}reanudar/", {"reason": why}).status_code for why in (" ", "Era otro.", "Más.")]
+        shown = get(page).text
+
+    assert (offered, answers) == ([True, False], [422, 302, 403])
+    assert [words in shown for words in ("Cerró el programa.", "Era otro.", "Sin entregar")] == [True] * 3
+    assert (reread(pact).state, reread(pact).ended_on, is_cited(pact)) == ("in-force", None, True)
+    assert "Cerró el programa." in get(page.rstrip("/") + ".json").text
+
+
+def test_stays_ended_after_its_term_or_without_a_signature(
+    world: SimpleNamespace, at: datetime, by: dict[str, Any], group: Any
+) -> None:
+    pact: Any = actions.end_pact(pact=worlds.enact(world, at, group), reason="Cerró.", **by)
+    with pytest.raises(Denied, match="vigencia"):
+        actions.resume_pact(pact=pact, reason="Era otro.", actor=world.coordination, at=at + 367 * DAY)
+    signing.correct_sheet(instrument=pact.instrument, numbers=[2], reason="No firmó.", **by)
+    with pytest.raises(Denied, match="falta una firma"):
+        actions.resume_pact(pact=pact, reason="Era otro.", **by)
+
+
+def test_gets_back_an_addendum_that_was_given_up_unless_another_is_under_way(
+    world: SimpleNamespace, at: datetime, by: dict[str, Any], printed: Any
+) -> None:
+    pact = worlds.enact(world, at)
+    first = actions.send_pact(pact=amend(world, pact, at, title="Otros datos"), **by)
+    actions.end_pact(pact=actions.recall_pact(pact=first, reason="Otra cláusula.", **by), reason="Ya no.", **by)
+    second = amend(world, pact, at)
+    with pytest.raises(Denied):
+        actions.resume_pact(pact=first, reason="Sí va.", **by)
+    actions.delete_pact(pact=second, **by)
+
+    again = actions.resume_pact(pact=first, reason="Sí va.", **by)
+
+    assert (again.state, again.is_public, again.undone_ends) == ("proposed", False, [])

@@ -90,7 +90,8 @@ def test_what_was_signed_after_its_term_is_neither_in_force_nor_a_proposal(world
     with refused("signed after its term"):
         actions.enact_pact(pact=pact, actor=world.coordination, at=late)
     client.force_login(world.coordination.user)
-    assert client.get(pact.get_absolute_url()).status_code == 200
+    page = client.get(pact.get_absolute_url())
+    assert (page.status_code, "/en-vigor/" in page.text, "ya había terminado" in page.text) == (200, False, True)
     assert client.get(reverse("agreements:proposal_pdf", args=["nl", pact.public_id])).status_code == 404
 
 

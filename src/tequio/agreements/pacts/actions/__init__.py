@@ -8,6 +8,7 @@ from tequio.agreements.pacts.actions.course import (
     link_promise,
     recall_pact,
     remind_party,
+    resume_pact,
     send_pact,
     suspend_pact,
 )

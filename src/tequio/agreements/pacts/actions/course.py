@@ -89,8 +89,8 @@ def enact_pact(*, pact: Pact, actor: Actor, at: datetime) -> Pact:
     require(policies.can_enact_pact(actor, pact))
     paper = reload_row(Instrument.objects, pact.instrument_id or 0)
     days = [one.signed_on or pact.jurisdiction.day_of(one.settled_at or at) for one in paper.signatories.all()]
-    if max(days) > pact.ends_on:
-        raise Refused(None, _("It was signed after its term ended. Withdraw it from signature and set a new term."))
+    if not (in_term := policies.is_signed_in_term(pact)):
+        raise Refused(None, in_term.reason)
     pact.instrument = signing.publish_instrument(instrument=paper, actor=actor, at=at)
     replaces = pact.amends_id and not pact.is_public  # one that lost a signature and has it again did so before
     pact.state, pact.signed_on = PactState.IN_FORCE, max(days)
@@ -164,6 +164,27 @@ def end_pact(*, pact: Pact, reason: str, actor: Actor, at: datetime) -> Pact:
         record(events.PactEnded(**_cite_pact(pact), is_early=pact.ended_on < pact.ends_on), actor=actor, at=at)
     else:
         audit(trace_work(pact, state=pact.state, reason=pact.reason), actor=actor, at=at)
+    return pact
+
+
+@transaction.atomic
+def resume_pact(*, pact: Pact, reason: str, actor: Actor, at: datetime) -> Pact:
+    """Take back a mistaken end, saying why. Its days stay as signed; one never in force is a proposal again."""
+    if pact.amends_id:
+        lock_pact(pact.amends_id)
+    pact = lock_pact(pact.pk)
+    require(policies.can_resume_pact(actor, pact, at))
+    undone = {"ended_on": str(pact.ended_on), "reason": pact.reason}
+    undone |= {"on": str(pact.jurisdiction.day_of(at)), "why": take_reason(reason)}
+    pact.ended_on, pact.reason = None, ""
+    if pact.is_public:
+        pact.state, pact.undone_ends = PactState.IN_FORCE, [*pact.undone_ends, undone]
+        pact.save()
+        record(events.PactResumed(**_cite_pact(pact)), actor=actor, at=at)
+    else:
+        pact.state = PactState.PROPOSED
+        pact.save()
+        audit(trace_work(pact, state=pact.state, reason=undone["why"]), actor=actor, at=at)
     return pact
 
 

@@ -42,6 +42,8 @@ def write_pact_text(pact: Pact) -> tuple[str, str]:
     told = _describe_fields(pact, PACT_FIELDS) | {name: read_urn(name, pact) for name in PACT_LINKS}
     if pact.amends:
         told |= {"amends": pact.amends.urn, "motive": pact.motive}
+    if pact.undone_ends:
+        told["undone_ends"] = pact.undone_ends
     return encode_document(told | {name: describe_parts(name, pact) for name in ("parties", "promises")})
 
 

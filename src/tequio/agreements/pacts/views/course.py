@@ -35,6 +35,7 @@ _VERBS = (
     Way(_("Hand it in as evidence"), "agreements:offer_pact", policies.can_offer_pact),
     Way(_("Withdraw it from signature"), "agreements:recall_pact", policies.can_recall_pact),
     Way(_("End the data agreement"), "agreements:end_pact", policies.can_end_pact),
+    Way(_("Undo its end"), "agreements:resume_pact", lambda actor, pact: policies.can_resume_pact(actor, pact, now())),
     Way(_("Delete the draft"), "agreements:delete_pact", policies.can_delete_pact),
 )
 
@@ -81,7 +82,7 @@ def _advise_keeper(request: Request, pact: Pact) -> dict[str, Any]:
         "may_change": may_change,
         "may_choose": policies.can_choose_parties(actor, pact),
         "proposed": reading.find_proposed_addendum(pact) if pact.is_public else None,
-        "may_enact": policies.can_enact_pact(actor, pact),
+        "may_enact": policies.can_enact_pact(actor, pact) and policies.is_signed_in_term(pact),
         "lacks": reading.list_lacks(pact, today) if may_change else (),
         "unreached": owing.Reach(place, today).list_unreached(pact),
     }
@@ -145,11 +146,26 @@ def end_pact(request: Request, public_id: str) -> HttpResponse:
     """End an agreement before its term."""
     pact = find_pact(request, public_id)
     require(policies.can_end_pact(request.actor, pact))
-    lede = str(_("It ends today, and this cannot be undone. Its page and the published datasets stay."))
+    lede = str(
+        _("It ends today. Its page and the published datasets stay. A mistaken end can be undone within its term.")
+    )
     if pact.is_public:
         notice = _("If its clauses ask for notice, wait until that time has run.")
         lede = f"{lede} {notice}"
     return _ask_why(request, pact, actions.end_pact, _("End the data agreement"), lede)
+
+
+@login_required
+def resume_pact(request: Request, public_id: str) -> HttpResponse:
+    """Take back an end that was a mistake."""
+    pact, title = find_pact(request, public_id), _("Undo its end")
+    require(policies.can_resume_pact(request.actor, pact, now()))
+    lede = _(
+        "Only if it was ended by mistake. It holds again with the same dates, and its page keeps that it was ended."
+    )
+    form, save = forms.WhyForm(posted(request), pact=pact), partial(actions.resume_pact, pact=pact)
+    told = lede if pact.is_public else _("It becomes a proposal again.")
+    return answer_form(request, form, save, title=title, lede=told, button=title, back=pact.link)
 
 
 def _ask_why(request: Request, pact: Pact, action: Any, title: Any, lede: Any) -> HttpResponse:
