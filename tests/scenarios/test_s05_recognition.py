@@ -204,7 +204,8 @@ def score(world: SimpleNamespace, page: Page, at: datetime) -> None:
         send(page, for_applicant="Sus resultados se pueden comprobar.")
     follow(page, "Sellar mi boleta")
     send(page)
-    press(page, "Abrir todas las boletas")
+    page.click("summary:has-text('Abrir todas las boletas')")
+    press(page, "Sí, abrir todas las boletas")
 
 
 def break_the_tie(world: SimpleNamespace, page: Page, at: datetime) -> None:

@@ -61,7 +61,7 @@ class CallWorkflow(Workflow[Call]):
     def list_warnings(self, item: Call, step: str) -> Iterable[Any]:
         if step == "publish":
             yield from (": ".join(one) for one in exports.list_dates(item)[:2])
-            yield _("The deadline, the limits and the requirements are published and cannot be changed.")
+            yield _("Once it is public, its deadline, limits and requirements cannot be changed.")
 
     def prepare(self, item: Call, step: str, actor: Actor, at: datetime) -> None:
         item.revision, item.changed_at = item.revision + 1, at

@@ -19,9 +19,10 @@ from tequio.people.vocab import Sector
 from tequio.practices.models import Call
 from tequio.practices.vocab import LIMITED, LONGEST_LINE, LONGEST_TEXT, RULES, WORDS, YEARS, Component, Maturity
 from tequio.web.fields import DayInput, NumberField, list_box
-from tequio.web.forms import RefusableForm, posted, reason_field
+from tequio.web.forms import RefusableForm, posted, question_long_period, reason_field
 
 _POINTS = ("considerations", "objectives", "bases")
+_USUAL_CALL, _USUAL_EXTENSION = 45, 15  # days
 _LINES = _("One on each line.")
 
 
@@ -69,7 +70,12 @@ class CallForm(RefusableForm):
         widget=list_box(2),
         max_length=1000,
     )
-    guide_title = forms.CharField(label=_("Guide for applicants"), max_length=LONGEST_LINE, required=False)
+    guide_title = forms.CharField(
+        label=_("Guide for applicants"),
+        help_text=_("If you name one, give its link too."),
+        max_length=LONGEST_LINE,
+        required=False,
+    )
     guide_url = forms.URLField(
         label=_("Link to the guide"),
         assume_scheme="https",
@@ -124,13 +130,21 @@ class CallForm(RefusableForm):
             self.fields = {name: self.fields[name] for name in WORDS} | {"reason": reason_field()}
         if call:
             self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=call.revision)
+
+    def clean(self) -> None:
+        """Ask about a call that is unusually long: once it is public, it cannot be shortened."""
+        question_long_period(self, since=self.cleaned_data.get("opens_at"), usual=_USUAL_CALL, name="closes_at")
+
+    @property
+    def headed(self) -> list[tuple[Any, Any]]:
+        """Each field, with the heading above it if it has one."""
         headings = {
             "opens_at": _("Calendar"),
             "winners": _("What is awarded"),
             "began_from": _("What may be put forward"),
             "tolerance": _("Limits, in characters"),
         }
-        self.headed = [(headings.get(name), self[name]) for name in self.fields]
+        return [(headings.get(name), self[name]) for name in self.fields]
 
     def read_initial(self) -> dict[str, Any]:
         """Return what the form shows of its call."""
@@ -161,7 +175,11 @@ class ExtensionForm(RefusableForm):
 
     def __init__(self, data: Any, *, call: Call) -> None:
         super().__init__(data, initial={"results_by": call.results_by})
-        self.zone = call.time_zone
+        self.zone, self.closes_on = call.time_zone, call.on_its_clock(call.closes_at).date()
+
+    def clean(self) -> None:
+        """Ask about an extension that is unusually long."""
+        question_long_period(self, since=self.closes_on, usual=_USUAL_EXTENSION, name="closes_at")
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -16,12 +16,14 @@ from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.practices import actions, exports, forms, policies, queries
 from tequio.practices.lists import CALLS
+from tequio.practices.models import Call
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
 from tequio.web.page import canonical, page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
+from tequio.web.ways import Link
 
 PAGES = WorkflowPages(actions.WORKFLOW, queries.find_signed_call, lambda request, public_id: CALLS.link(request).url)
 
@@ -103,6 +105,7 @@ def extend_call(request: Request, public_id: str) -> HttpResponse:
         partial(actions.extend_call, call=call),
         title=title,
         lede=lede,
+        warnings=_warn_of_mails(call, _("The new closing date cannot be brought forward again.")),
         button=title,
         back=call.edit_link,
     )
@@ -115,4 +118,12 @@ def cancel_call(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_cancel_call(request.actor, call, now()))
     title, lede = _("Cancel the call for practices"), _("This cannot be undone. Whoever applied is told by mail.")
     form, cancel = forms.CancelForm(posted(request)), partial(actions.cancel_call, call=call)
-    return answer_form(request, form, cancel, title=title, lede=lede, button=title, is_danger=True, back=call.edit_link)
+    told = _warn_of_mails(call, _("Nobody can apply or be recognised in it any more."))
+    return answer_form(
+        request, form, cancel, title=title, lede=lede, warnings=told, button=title, is_danger=True, back=call.edit_link
+    )
+
+
+def _warn_of_mails(call: Call, consequence: str) -> list[Link]:
+    n = call.applications.exclude(account=None).values("account").distinct().count()
+    return [Link(consequence, ""), Link(_("Applicants to be told: %(n)s.") % {"n": n}, "")]

@@ -111,6 +111,7 @@ class SheetForm(RevisedForm):
                 _("Or an organisation that is not in that list"), help_text=_("Never the name of a person.")
             )
             self.fields["sector"] = _choice_field(_("Sector"), Sector)
+            self.NEEDED = ("institution", "author")
 
     def _ask_proactive(self, sheet: PracticeSheet, actor: Actor) -> None:
         if (exercises := queries.list_exercises(sheet.jurisdiction)) or sheet.exercises:
@@ -128,6 +129,10 @@ class SheetForm(RevisedForm):
                 required=False,
             )
         self.fields["progress"] = _choice_field(_("How it stands"), Progress)
+        self.fields["progress"].help_text = _(
+            "Needed unless the practice was pledged. A published one needs its link too."
+        )
+        self.NEEDED = ("progress", "link")
 
 
 class EnglishForm(RevisedForm):

@@ -30,6 +30,7 @@ from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import canonical, page
 from tequio.web.views.forms import answer_form, keep_for_later
 from tequio.web.views.workflow import WorkflowPages
+from tequio.web.ways import Link
 
 _SENDING = "practices/bank/sending.html"
 _LOCALES = {SPANISH: "es-mx", ENGLISH: "en"}
@@ -208,8 +209,9 @@ def erase_copy(request: Request, public_id: str, copy: str) -> HttpResponse:
     require(policies.can_keep_copies(request.actor, sheet))
     found = get_object_or_404(sheet.copies, public_id=copy)
     form, erase = RefusableForm(posted(request)), partial(actions.erase_copy, copy=found)
+    told = [Link(_("Its text is erased for good, and this copy does not count."), "")]
     return answer_form(
-        request, form, erase, title=title, lede=found, button=title, is_danger=True, back=sheet.edit_link
+        request, form, erase, title=title, lede=found, warnings=told, button=title, is_danger=True, back=sheet.edit_link
     )
 
 

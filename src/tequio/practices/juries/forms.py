@@ -8,6 +8,7 @@ from typing import Any
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.clock import now
 from tequio.kit.criteria import LONGEST_CRITERION, MOST_CRITERIA
 from tequio.people.models import Institution
 from tequio.people.vocab import PASSWORD_HELP
@@ -15,7 +16,7 @@ from tequio.practices.applications.models import Application
 from tequio.practices.juries.models import Juror, Jury, JuryMotion, JurySeat
 from tequio.practices.juries.vocab import BEST_MARK, DEFAULT_CRITERIA, LONGEST_LINE, LONGEST_WORDS, MOST_SEATS
 from tequio.web.fields import DayInput, NumberField, list_box, read_criteria
-from tequio.web.forms import RefusableForm, reason_field
+from tequio.web.forms import RefusableForm, question_long_period, reason_field
 
 
 def words_field(label: Any, help_text: Any, rows: int = 3) -> forms.CharField:
@@ -76,6 +77,11 @@ class JuryRulesForm(AmendingForm):
         self.initial = {name: getattr(jury, name) for name in self.base_fields}
         if jury.rubric:
             self.fields = {name: self.fields[name] for name in ("scores_due", "reason")}
+        self.since = jury.place.day_of(max(now(), jury.call.closes_at))
+
+    def clean(self) -> None:
+        """Ask about a last day that is unusually far."""
+        question_long_period(self, since=self.since, name="scores_due")
 
     @property
     def arguments(self) -> dict[str, Any]:

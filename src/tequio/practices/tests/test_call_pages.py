@@ -193,6 +193,8 @@ def test_that_allows_it_is_extended_in_public_until_it_closes(at: datetime, clie
         assert convener.post(url, typed).status_code == 403
     with clock.frozen(at):
         assert convener.post(url, typed | {"closes_at": "2023-07-01"}).status_code == 422
+        assert 'name="until_20231207"' in convener.post(url, typed | {"closes_at": "2023-12-07"}).text
+        assert "a quienes se avisará: 1." in convener.get(url).text
         assert convener.post(url, typed).status_code == 302
     drain()
 
@@ -217,3 +219,12 @@ def test_takes_nothing_before_it_opens_or_once_it_is_cancelled(at: datetime) -> 
 
     with pytest.raises(Denied, match="canceló"):
         worlds.drafted(call, world.citizen, at + WEEK)
+
+
+def test_that_is_unusually_long_is_asked_about_before_it_is_saved(at: datetime) -> None:
+    world, far = people.nuevo_leon(at), {"closes_at": "2020-07-02", "results_by": "2020-08-06"}
+
+    asked = fill_call(world, **far)
+
+    assert ("214 días" in asked.text, 'name="until_20200702"' in asked.text, Call.objects.count()) == (True, True, 0)
+    assert fill_call(world, **far, until_20200702="on").status_code == 302

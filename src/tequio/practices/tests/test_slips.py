@@ -21,11 +21,13 @@ def test_brings_a_mistyped_last_day_forward_but_leaves_ten_days(at: datetime) ->
     address = worlds.locate("form_jury", world.call)
     with clock.frozen(at):
         client = browse(world.coordination)
+        sure = {f"until_{at.date() + timedelta(days=335):%Y%m%d}": "on"}
         answers = [
-            client.post(address, {"scores_due": at.date() + timedelta(days=days), "reason": "Era otro día."})
-            for days in (335, 9, 10)
+            client.post(address, {"scores_due": at.date() + timedelta(days=days), "reason": "Era otro día."} | more)
+            for days, more in ((335, {}), (335, sure), (9, {}), (10, {}))
         ]
-    assert [one.status_code for one in answers] == [302, 422, 302]
+    assert [one.status_code for one in answers] == [422, 302, 422, 302]
+    assert "335 días" in answers[0].text
     assert len(worlds_scoring.reread(world.jury).amendments) == 2
 
 

@@ -110,6 +110,9 @@ def seal_ballot(request: Request, public_id: str) -> HttpResponse:
     """Seal one's ballot, after asking."""
     jury = juries.find_jury(request, public_id)
     require(policies.can_seal_ballot(request.actor, jury))
+    tasks = queries.list_tasks(juries.own_seat(request.actor, jury)) if request.method == "GET" else []
+    owed = ", ".join(one.application.folio for one in tasks if one.is_owed)
+    lacks = _("These applications still lack a mark, or the reason for their applicant: %(folios)s.")
     said = _(
         "With the ruling, your marks and the folios that you did not score are public, in your institution's name."
     )
@@ -120,6 +123,7 @@ def seal_ballot(request: Request, public_id: str) -> HttpResponse:
         title=_("Seal my ballot"),
         lede=_("You cannot change it afterwards. Once all are open, you may revise a score by saying why."),
         warnings=[Link(said, "")],
+        obstacle=lacks % {"folios": owed} if owed else "",
         button=_("Seal my ballot"),
         back=Link(_("My ballot"), jury.address("ballot")),
     )
