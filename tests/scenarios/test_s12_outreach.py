@@ -109,6 +109,9 @@ def start_the_campaign(world: SimpleNamespace) -> None:
         page = add_to_strategy(world, "Agregar una publicación")
         send(page, title=title, on=at.date(), channel=channel, audience=audience, text="Conoce la guía.")
         press(page, button)
+        if at == LAUNCH:
+            assert "Personas que lo recibirán: 1" in read(page)
+            press(page, "Sí, liberarla ahora")
     assert len(read_letters("Ya hay guía")) == 1
 
 

@@ -13,7 +13,6 @@ from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns import events, policies, queries
 from tequio.outreach.campaigns.models import Bulletin
 from tequio.outreach.policies import can_publish_item
-from tequio.outreach.vocab import State
 from tequio.people.electoral.actions import hold_item
 from tequio.record.actions import audit
 
@@ -57,5 +56,5 @@ def release_bulletin(*, bulletin: Bulletin, actor: Actor, at: datetime) -> Bulle
 
 
 def _check_campaign(bulletin: Bulletin) -> None:
-    if bulletin.campaign.state != State.PUBLISHED:
-        raise Refused(None, _("Its strategy is not published: publish it, or choose another one."))
+    if not (ready := policies.has_strategy(bulletin)):
+        raise Refused(None, ready.reason)

@@ -43,9 +43,12 @@ def read_bulletin(request: Request, bulletin: Any) -> dict[str, Any]:
     """Return whether a bulletin may be let go, and what the legal office said of these words."""
     judge_bulletins([bulletin])
     asked = held_items().filter(subject=bulletin.urn, digest=queries.describe_bulletin(bulletin).digest)
+    may_schedule, today = policies.can_schedule_bulletin(request.actor, bulletin), bulletin.jurisdiction.day_of(now())
     return {
         "has_own_release": True,
-        "may_schedule": policies.can_schedule_bulletin(request.actor, bulletin),
+        "may_schedule": may_schedule,
+        "has_strategy": may_schedule and policies.has_strategy(bulletin),
+        "posters": len(queries.find_posters(bulletin, today)) if may_schedule and bulletin.is_due else 0,
         "asked": asked.filter(period=bulletin.stop).first() if bulletin.stop else None,
     }
 

@@ -29,6 +29,8 @@ class ReviewForm(RefusableForm):
 class SourcesForm(ReviewForm):
     """Files, a pasted text, or both."""
 
+    NEEDED = ("uploads", "pasted")
+
     uploads = FilesField(
         label=_("Files"),
         help_text=_("As the networks export them (CSV, Excel), or a report in Word or PDF. You may choose several."),

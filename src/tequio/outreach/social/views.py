@@ -100,7 +100,10 @@ def remove_source(request: Request, public_id: str, id: str) -> HttpResponse:
     report = _find_own_report(request, public_id)
     source, title = get_object_or_404(report.sources.defer("reading"), key=id), _("Take this source out")
     form, remove = forms.ReviewForm(posted(request), report=report), partial(actions.remove_source, id=id)
-    return _answer_review(request, report, form, remove, title=title, lede=source, button=title, is_danger=True)
+    obstacle = _("To take it out, add the right source first.") if report.sources.count() == 1 else ""
+    return _answer_review(
+        request, report, form, remove, title=title, lede=source, button=title, is_danger=True, obstacle=obstacle
+    )
 
 
 @login_required
