@@ -13,6 +13,8 @@ from tequio.lab.forms import WorkForm
 class InitiativeForm(WorkForm):
     """An initiative, with a box to tick for each dataset."""
 
+    NEEDED = ("sources", "other_data")
+
     def build_field(self, name: str) -> forms.Field:
         """Offer the versions that it uses already, and the newest of each dataset."""
         field = super().build_field(name)

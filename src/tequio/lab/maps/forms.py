@@ -72,6 +72,8 @@ class MapForm(WorkForm):
                 "hue": forms.ChoiceField(label=_("Colour, where there is only one"), choices=Hue.choices),
                 "label": forms.ChoiceField(label=_("Column that names each location"), choices=columns, required=False),
             }
+            fields["column"].is_needed = True  # type: ignore[attr-defined]
+            fields["column"].help_text = _("Needed for categories, ranges and sizes.")
         if self._find_newer(layer):
             fields["renews"] = forms.BooleanField(label=_("Use the newest version of these data"), required=False)
         places = [*((n, str(n)) for n in range(1, len(self.layers) + 1)), (0, _("Remove this layer"))]

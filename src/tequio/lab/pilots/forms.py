@@ -53,6 +53,8 @@ def _refuse_past(day: date, work: Pilot | Handover) -> date:
 class PilotForm(WorkForm):
     """A pilot; a new one begins with the winner of the newest ranking."""
 
+    NEEDED = ("why",)
+
     summary = _ask_words(
         _("The question that it wants to answer"), help_text=_("Write it as a local resident would ask it.")
     )

@@ -27,6 +27,8 @@ def _make_box(label: Any, most: int = LONGEST_NOTE, **more: Any) -> forms.CharFi
 class PartForm(WorkForm):
     """A work that belongs to another; where there is only one, it is chosen already."""
 
+    NEEDED = ("venue",)
+
     ABOVE, MISSING = "programme", _("The coordination has to publish a programme first.")
 
     def __init__(self, data: Any, *, item: Any) -> None:

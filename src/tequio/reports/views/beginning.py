@@ -53,7 +53,7 @@ def begin_report(request: Request, kind: str) -> HttpResponse:
         partial(_begin_and_collect, jurisdiction=place, kind=kind, is_later=chosen.is_long),
         title=chosen.name,
         lede=chosen.purpose,
-        warnings=[Link(nothing, "")] if "about" in form.fields and not form.things else [],
+        obstacle=nothing if "about" in form.fields and not form.things else "",
         button=_("Create the draft"),
         back=Link(_("Write a report"), reverse("reports:choose", args=[place.slug])),
         then=lambda report: redirect(report.draft_url),

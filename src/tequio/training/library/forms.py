@@ -19,6 +19,8 @@ from tequio.web.forms import RefusableForm
 class MaterialForm(DraftForm):
     """A file or an address, whose it is, and its licence."""
 
+    NEEDED = ("upload", "link")
+
     title = forms.CharField(label=_("Title"), max_length=LONGEST_TITLE)
     kind = forms.ChoiceField(label=_("Kind"), choices=MaterialKind.choices)
     topic = ask_line(_("Topic"))

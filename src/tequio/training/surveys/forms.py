@@ -10,9 +10,9 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from tequio.questionnaires.vocab import Kind
-from tequio.training.surveys.vocab import LONGEST_QUESTION, QUESTIONS
+from tequio.training.surveys.vocab import LONGEST_QUESTION, OPEN_DAYS, QUESTIONS
 from tequio.web.fields import DayInput
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import RefusableForm, question_long_period
 
 
 class SurveyForm(RefusableForm):
@@ -20,8 +20,9 @@ class SurveyForm(RefusableForm):
 
     closes_on = forms.DateField(label=_("Last day to answer"), widget=DayInput())
 
-    def __init__(self, data: Any, *, closes_on: date, questions: Mapping[str, str]) -> None:
+    def __init__(self, data: Any, *, closes_on: date, questions: Mapping[str, str], today: date | None = None) -> None:
         super().__init__(data, initial={"closes_on": closes_on, **questions})
+        self.today = today
         for number, code in enumerate(questions, start=1):
             kind = QUESTIONS[code][0]
             self.fields[code] = forms.CharField(
@@ -29,6 +30,10 @@ class SurveyForm(RefusableForm):
                 help_text=_("From 1, not at all, to 5, very much") if kind == Kind.SCALE else kind.label,
                 max_length=LONGEST_QUESTION,
             )
+
+    def clean(self) -> None:
+        """Ask about a survey that stays open unusually long."""
+        question_long_period(self, since=self.today, usual=OPEN_DAYS)
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -60,7 +60,12 @@ def offer_survey(request: Request, public_id: str) -> HttpResponse:
     title = _("Move the last day") if survey else _("Open the survey")
     return answer_form(
         request,
-        SurveyForm(posted(request), closes_on=closes_on, questions={} if survey else queries.usual_questions(place)),
+        SurveyForm(
+            posted(request),
+            closes_on=closes_on,
+            questions={} if survey else queries.usual_questions(place),
+            today=place.day_of(now()),
+        ),
         partial(actions.offer_survey, workshop=workshop),
         title=title,
         lede="" if survey else _("The questions are published now. The next workshop begins with the same ones."),
