@@ -109,9 +109,11 @@ def _lead_on(request: Request, jury: Jury, card: Scorecard, tasks: Sequence[quer
 def seal_ballot(request: Request, public_id: str) -> HttpResponse:
     """Seal one's ballot, after asking."""
     jury = juries.find_jury(request, public_id)
-    require(policies.can_seal_ballot(request.actor, jury))
+    require(policies.can_fill_ballot(request.actor, jury))
     tasks = queries.list_tasks(juries.own_seat(request.actor, jury)) if request.method == "GET" else []
     owed = ", ".join(one.application.folio for one in tasks if one.is_owed)
+    if not owed:
+        require(policies.can_seal_ballot(request.actor, jury))
     lacks = _("These applications still lack a mark, or the reason for their applicant: %(folios)s.")
     said = _(
         "With the ruling, your marks and the folios that you did not score are public, in your institution's name."
