@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import signal
 from collections.abc import Iterator
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from threading import get_ident
 from types import SimpleNamespace
@@ -247,3 +247,20 @@ def test_without_a_line_the_roll_is_called_again_on_another_day(board: SimpleNam
     page.emulate_media(media="print")
     expect(page.locator(".console summary:visible")).to_have_count(0)
     expect(page.locator("#roll")).to_be_visible()
+
+
+def test_a_page_opened_the_day_before_offers_no_note_until_the_day_and_then_needs_no_line(
+    board: SimpleNamespace, chromium: Browser, line: Line, tmp_path: Path
+) -> None:
+    session = worlds.called(board, AT + timedelta(days=1))
+    context, page = start_browser(chromium, tmp_path, cookies_of(board.keeper), line.url + session.address("console"))
+    wait_for(page, "#line", "Todo guardado")
+    wait_for(page, "#early", "no se puede anotar nada antes")
+    expect(page.locator("#desk")).to_be_hidden()
+
+    line.is_cut = True
+    wait_for(page, "#line", "Sin conexión")
+    page.evaluate("localStorage.drift = Number(localStorage.drift) + 24 * 3600 * 1000")
+    press(page, f"#who-{board.titulars[0].public_id} [value=arrive]")
+    expect(page.locator("#early")).to_be_hidden()
+    context.close()

@@ -40,6 +40,7 @@ def _prose_field(label: Any, help_text: Any, *, required: bool = True) -> forms.
 class CallForm(RefusableForm):
     """What is asked, of whom, how and until when."""
 
+    NEEDED = ("directions",)
     title = forms.CharField(
         label=_("What is asked"), help_text=_("One question, as you would ask it aloud."), max_length=LONGEST_TITLE
     )
@@ -64,7 +65,9 @@ class CallForm(RefusableForm):
         label=_("Channels"), choices=Channel.choices, widget=forms.CheckboxSelectMultiple, initial=[Channel.WEB]
     )
     directions = _prose_field(
-        _("How to take part without this site"), _("Where to go, and at what hours."), required=False
+        _("How to take part without this site"),
+        _("Where to go, and at what hours. Needed if it has no questionnaire and takes no proposals."),
+        required=False,
     )
     population: forms.ModelChoiceField[Any] = forms.ModelChoiceField(
         None, label=_("Population it represents"), empty_label=_("That of the state or municipality"), required=False
@@ -117,6 +120,7 @@ class ExtensionForm(RefusableForm):
 class NeedForm(RefusableForm):
     """A need, and where its mentions come from."""
 
+    NEEDED = ("stated",)
     title = forms.CharField(
         label=_("Need"), help_text=_("A few words of your own, never those of one person."), max_length=LONGEST_TITLE
     )

@@ -193,6 +193,7 @@ class ProcedureForm(_RowForm):
 class SeatForm(_RowForm):
     """Whose a seat is, and what it may do."""
 
+    NEEDED = ("institution", "label", "sector")
     institution = _Choice(_("Institution or organisation"), _("None, if the seat belongs to a person or to a sector."))
     label = _ask_line(_("Name of the seat"), _("Empty: as its institution."), LONGEST_TITLE)
     sector = forms.ChoiceField(
@@ -224,6 +225,7 @@ class SeatForm(_RowForm):
 class HolderForm(_RowForm):
     """Who fills a seat, and how they were named."""
 
+    NEEDED = ("why",)
     apart = ("why",)
 
     capacity = forms.ChoiceField(label=_("As what"), choices=[(one.value, one.label) for one in SEATED])
@@ -258,7 +260,8 @@ class HolderForm(_RowForm):
             self.fields["term_ends_on"].help_text = _("Empty: until further notice.")
             if seat.body.is_public:
                 self.fields["why"] = reason_field()
-                self.fields["why"].required = False  # an address or an office changes without
+                self.fields["why"].required = False
+                self.fields["why"].help_text = _("It is published. Needed unless only their email or role changes.")
 
 
 class NominationForm(HolderForm):

@@ -2,12 +2,12 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from django.utils.translation import gettext_lazy as _
 
 from tequio.forum import queries
-from tequio.forum.models import Body, Seat
+from tequio.forum.models import Body, Holder, Seat
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -46,3 +46,20 @@ def can_name_substitute(actor: Actor, seat: Seat, at: datetime) -> Decision:
     if not seat.body.dissolved_on and queries.holds_seat(actor, seat, at):
         return YES
     return can_change_body(actor, seat.body)
+
+
+def has_nothing_under_way(body: Body) -> Decision:
+    """Tell whether a body is ready to be dissolved: no commission or session of it goes on."""
+    left = [str(one) for one in body.commissions.filter(dissolved_on=None)]
+    left += [one for answer in queries.unfinished.ask(body) for one in answer]
+    return no(_("This has to end first: %(what)s.") % {"what": "; ".join(left)}) if left else YES
+
+
+def is_renewable(holder: Holder) -> Decision:
+    """Tell whether a term has an end, and the procedure allows one more."""
+    most = holder.seat.body.most_renewals
+    if holder.term_ends_on in (None, date.max):
+        return no(_("This term has no last day, so there is nothing to renew."))
+    if most is not None and len(holder.renewals) >= most:
+        return no(_("The procedure of this body allows no further renewal: seat somebody else."))
+    return YES

@@ -81,12 +81,15 @@ def remove_need(request: Request, public_id: str, need_id: str) -> HttpResponse:
     """Remove a need, or join it with another."""
     call = _find_systematised(request, public_id)
     need = get_object_or_404(call.needs, public_id=need_id)
+    lost = _("Unless you join it with another, its mentions are lost. Answers marked with it: %(n)s.")
+    lost %= {"n": need.readings.count()}
     return answer_form(
         request,
         forms.JoinForm(posted(request), need=need),
         partial(actions.remove_need, need=need),
         title=_("Remove the need, or join it with another"),
         lede=need,
+        warnings=[Link(lost if need.mechanism == Mechanism.CODED else _("Its mentions are lost with it."), "")],
         button=_("Remove"),
         is_danger=True,
         back=_back_to_results(call),

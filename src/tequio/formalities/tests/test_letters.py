@@ -187,3 +187,12 @@ def test_a_likely_duplicate_asks_whether_it_is_another_and_for_its_scan_again(wo
     assert 'name="is_other"' not in client.get("/nl/oficios/registrar/").text
     assert 'name="is_other"' in answer.text
     assert "Vuelve a elegir el escaneo" in answer.text
+
+
+def test_a_draft_with_a_gap_names_it_instead_of_offering_its_folio(world: SimpleNamespace, at: datetime) -> None:
+    unit, client = worlds.unit(world, at), Client()
+    client.force_login(world.coordination.user)
+    whole, gapped = (worlds.drafted(world, at, unit, text=text) for text in ("Será en Monterrey.", "Será en {sede}."))
+    assert "/emitir/" in client.get(whole.get_absolute_url()).text
+    shown = client.get(gapped.get_absolute_url()).text
+    assert ("/emitir/" in shown, "primero: sede" in shown) == (False, True)

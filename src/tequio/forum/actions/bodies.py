@@ -9,7 +9,7 @@ from typing import Any
 from django.db import models, transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.forum import events, policies, queries
+from tequio.forum import events, policies
 from tequio.forum.actions._writing import check_office, fill_columns, lock_body, note_change, state_change
 from tequio.forum.models import Body, Holder
 from tequio.forum.queries.text import write_text
@@ -118,9 +118,8 @@ def dissolve_body(*, body: Body, reason: str, on: date | None = None, actor: Act
         raise Refused(None, _("It was never public: delete the draft instead."))
     if not (body.founded_on or on) <= on <= today:
         raise Refused("on", _("Write a day between its foundation and today."))
-    left = [str(one) for one in body.commissions.filter(dissolved_on=None)]
-    if left := left + [one for answer in queries.unfinished.ask(body) for one in answer]:
-        raise Refused(None, _("This has to end first: %(what)s.") % {"what": "; ".join(left)})
+    if not (ended := policies.has_nothing_under_way(body)):
+        raise Refused(None, ended.reason)
     body.seats.filter(models.Q(ends_on=None) | models.Q(ends_on__gt=on)).update(ends_on=on)
     Holder.objects.filter(seat__body=body, ended_at=None).update(ended_at=at)
     note_change(body, reason, at)

@@ -90,10 +90,8 @@ def renew_term(*, holder: Holder, until: date | None = None, reason: str, actor:
     require(policies.can_change_body(actor, body))
     if holder.state != HolderState.ACCREDITED:
         raise Refused(None, _NOT_SEATED)
-    if before is None or before == date.max:
-        raise Refused(None, _("This term has no last day, so there is nothing to renew."))
-    if body.most_renewals is not None and len(holder.renewals) >= body.most_renewals:
-        raise Refused(None, _("The procedure of this body allows no further renewal: seat somebody else."))
+    if not (renewable := policies.is_renewable(holder)) or before is None:
+        raise Refused(None, renewable.reason)
     longest = end_term(before + timedelta(days=1), body.term_months) if body.term_months else None
     until = until or longest
     if until is None or until <= before:

@@ -31,6 +31,7 @@ def _revision_field(revision: int) -> forms.IntegerField:
 class CharterForm(ValuesForm):
     """A version of the rules. A new one begins with the words of the last."""
 
+    NEEDED = ("clauses", "upload", "changes")
     title = forms.CharField(label=_("Title"), max_length=LONGEST_TITLE)
     clauses = forms.CharField(
         label=_("Clauses"),
@@ -71,9 +72,13 @@ class CharterForm(ValuesForm):
 class EnactForm(RefusableForm):
     """From when a version is in force, and by what."""
 
+    NEEDED = ("agreement", "basis")
     in_force_on = forms.DateField(label=_("In force from"), widget=forms.DateInput({"type": "date"}, "%Y-%m-%d"))
     agreement = forms.ModelChoiceField(
-        Agreement.objects.none(), label=_("Agreement that approved them"), required=False
+        Agreement.objects.none(),
+        label=_("Agreement that approved them"),
+        help_text=_("Needed unless all the parties have signed, or you say below how they were approved."),
+        required=False,
     )
     basis = forms.CharField(
         label=_("Or how they were approved"),
@@ -131,6 +136,7 @@ class ReformForm(ValuesForm):
 class TopicForm(ValuesForm):
     """One topic of a reform."""
 
+    NEEDED = ("text",)
     text = forms.CharField(label=_("Topic"), required=False, max_length=LONGEST_TOPIC, widget=_box(4))
     proposal = forms.CharField(label=_("Proposed wording"), required=False, max_length=LONGEST_TEXT, widget=_box(6))
     state = forms.ChoiceField(label=_("How it stands"), choices=TopicState.choices, widget=forms.RadioSelect)
@@ -139,5 +145,6 @@ class TopicForm(ValuesForm):
         super().__init__(*args)
         self.initial = {name: getattr(topic, name) for name in self.base_fields}
         self.fields["revision"] = _revision_field(topic.reform.revision)
+        self.fields["text"].required = topic.reform.is_public
         if not topic.reform.is_public:
             self.fields["text"].help_text = _("Leave it empty to remove this topic.")

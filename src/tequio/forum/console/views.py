@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 import json
+from datetime import datetime, time
 from functools import partial
 from typing import Any
+from zoneinfo import ZoneInfo
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -20,7 +22,9 @@ from tequio.forum.console.queries import offering
 from tequio.forum.floor import actions
 from tequio.forum.floor.policies import can_correct_roll, can_run_session
 from tequio.forum.floor.queries import standing_agreements
+from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.queries import find_session
+from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.clock import now
 from tequio.kit.ids import public_id as make_key
 from tequio.kit.policy import require
@@ -66,7 +70,15 @@ def _show_console(request: Any, board: queries.Board, form: forms.NoteForm | Non
     spare = queries.Person("spare", "", "{who}", {})
     said = showing.describe_page(board) | {"tools": tools, "count": offer("count"), "told": told, "spare": spare}
     said["second_call"] = showing.address_second_call(board.session)
+    said["early_until"] = _find_day_ahead(board.session)
     return page(request, "forum/console/console.html", form=form, new_key=make_key, now=now(), **said)
+
+
+def _find_day_ahead(session: Session) -> datetime | None:
+    """Return when the day of a session begins, while that is still to come."""
+    here = session.starts_at.astimezone(ZoneInfo(session.jurisdiction.time_zone))
+    start = datetime.combine(here.date(), time.min, here.tzinfo)
+    return start if session.state == SessionState.CALLED and now() < start else None
 
 
 @login_required

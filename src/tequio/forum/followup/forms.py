@@ -20,7 +20,8 @@ from tequio.web.forms import RefusableForm
 
 def _published_box(label: Any) -> forms.CharField:
     box = forms.Textarea(attrs={"rows": 5})
-    return forms.CharField(label=label, widget=box, max_length=LONGEST_TEXT, help_text=_("It is published."))
+    stays = _("It is published at once, and cannot be edited or removed: leave out personal data.")
+    return forms.CharField(label=label, widget=box, max_length=LONGEST_TEXT, help_text=stays)
 
 
 def _offer_kinds(label: Any, kinds: list[NoteKind]) -> forms.ChoiceField:
@@ -45,6 +46,8 @@ class MilestoneForm(RefusableForm):
 class ReportForm(RefusableForm):
     """How it goes."""
 
+    NEEDED = ("ends",)
+
     def __init__(self, *args: Any, agreement: Agreement) -> None:
         super().__init__(*args)
         waiting = agreement.notes.filter(kind=NoteKind.MILESTONE, ended_by=None).order_by("on")
@@ -52,6 +55,7 @@ class ReportForm(RefusableForm):
         self.fields["kind"] = _offer_kinds(_("What you report"), [NoteKind.PROGRESS, *endings, NoteKind.REPORTED])
         if waiting:
             self.fields["ends"] = forms.ModelChoiceField(waiting, label=_("Which milestone"), required=False)
+            self.fields["ends"].help_text = _("Only if you report that one was reached or withdrawn.")
         self.fields["text"] = _published_box(_("What was done"))
         self.fields["proof"] = forms.URLField(
             label=_("Where it can be seen"), max_length=500, required=False, assume_scheme="https"
@@ -71,6 +75,8 @@ class ObservationForm(RefusableForm):
 
 class SettlingForm(RefusableForm):
     """How it ends."""
+
+    NEEDED = ("decision",)
 
     def __init__(self, *args: Any, agreement: Agreement, state: str) -> None:
         super().__init__(*args)

@@ -56,6 +56,7 @@ def _ask_count(label: Any, least: int = 0) -> NumberField:
 class BringForm(RefusableForm):
     """The file of an act, or its text."""
 
+    NEEDED = ("document", "pasted")
     document = forms.FileField(
         label=_("The minutes"),
         help_text=_("Word (.docx), LibreOffice (.odt), PDF or plain text. Of a scan, you check each value."),
@@ -131,6 +132,7 @@ class RemarkForm(RowForm):
 class AgreementForm(RowForm):
     """An agreement and its vote."""
 
+    NEEDED = ("yes",)
     needs = ("outcome",)
     text = _ask_words(_("What was agreed"), LONGEST_TEXT, widget=_act_box(7))
     point = forms.ChoiceField(label=_("Point of the agenda"), widget=forms.Select({"lang": "es"}), required=False)

@@ -182,7 +182,10 @@ def list_interest(request: Request, public_id: str) -> HttpResponse:
     )
     save, title = partial(actions.list_interest, interest=interest), _("Enter it in the register")
     lede = _("This line is published, and enters the general matters of the next agenda.")
-    return answer_form(request, form, save, title=title, lede=lede, button=title, back=link_to(interest))
+    stays = [Link(_("Check the name and the number: afterwards the line can only be erased whole."), "")]
+    return answer_form(
+        request, form, save, title=title, lede=lede, warnings=stays, button=title, back=link_to(interest)
+    )
 
 
 @login_required
@@ -207,6 +210,8 @@ def erase_interest(request: Request, public_id: str, is_whole: bool = True) -> H
     erase = partial(actions.remove_interest if is_whole else actions.erase_contact, interest=interest)
     title = _("Erase this expression of interest") if is_whole else _("Erase its contact and its message")
     told: dict[str, Any] = {"title": title, "button": title, "lede": _("What is erased cannot be recovered.")}
+    if interest.email and not interest.mailed_id:
+        told["warnings"] = [Link(_("No answer was emailed to them yet. Without their address, none can be."), "")]
     back = link_to(interest.appeal)
     return answer_form(
         request, RefusableForm(posted(request)), erase, goes=[interest], is_danger=True, back=back, **told

@@ -85,7 +85,7 @@ def hand_over(
     rotation = Rotation.objects.get(body=body)
     _check_revision(rotation, revision)
     helm = queries.find_helm(rotation, body.jurisdiction.day_of(at))
-    if helm.now is None or helm.next is None or helm.next.number != helm.now.number + 1:
+    if helm.now is None or helm.next is None or not helm.has_relief:
         raise Refused(None, _("There is no turn to hand over, or none after it: plan the turns again."))
     if not helm.now.starts_on < on <= helm.now.ends_on:
         raise Refused("on", _("Choose a day of the present turn, after its first."))

@@ -26,6 +26,11 @@ class Helm:
     now: Turn | None
     next: Turn | None
 
+    @property
+    def has_relief(self) -> bool:
+        """Whether a turn runs, and the next one follows it directly."""
+        return bool(self.now and self.next and self.next.number == self.now.number + 1)
+
 
 @dataclass(frozen=True)
 class Member:

@@ -70,6 +70,7 @@ def plan_rotation(request: Request, public_id: str) -> HttpResponse:
         lede=_(
             "During an institution's turn, those with a role in it call the sessions, run them and write their minutes."
         ),
+        obstacle="" if body.is_public else _("Publish the body first."),
         back=Link(body, body.get_absolute_url()),
         done=_("The calendar is public."),
         then=redirect,

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import pytest
+from django.urls import reverse
 
 from tequio.formalities.tests.checks import AT, each, saved, stated
 from tequio.formalities.tests.test_signing import enter
@@ -60,3 +61,14 @@ def test_is_not_shown_a_button_that_would_be_refused(w):
     answer = keeper.get(draft.address("call_session"), follow=True)
     assert answer.redirect_chain == [(draft.address("edit_session"), 302)]
     assert "Say where the session takes place." in answer.text
+
+
+def test_reads_why_a_term_is_not_renewed_or_a_body_dissolved_before_typing(w):
+    keeper, holder = enter(w.keeper), put(w.body.seats.first().holders.first(), term_ends_on=(AT + 9 * DAY).date())
+    renewal = reverse("forum:renew_term", args=[w.body.jurisdiction.slug, holder.public_id])
+    assert 'name="reason"' in keeper.get(renewal).text
+    put(w.body, most_renewals=0)
+    worlds.called(w, AT + 5 * DAY)
+    for address, why in ((renewal, "no further renewal"), (w.body.address("dissolve_body"), "has to end first")):
+        shown = keeper.get(address).text
+        assert (why in shown, 'name="reason"' in shown) == (True, False)

@@ -160,6 +160,7 @@ def dissolve_body(request: Request, public_id: str) -> HttpResponse:
         partial(actions.dissolve_body, body=body),
         title=title,
         lede=_("All its seats end, and this cannot be undone. Its page, its sessions and its minutes stay public."),
+        obstacle=policies.has_nothing_under_way(body).reason,
         button=title,
         is_danger=True,
         back=link_body(body),

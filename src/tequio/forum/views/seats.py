@@ -140,8 +140,10 @@ def renew_term(request: Request, public_id: str) -> HttpResponse:
     holder = queries.find_holder(request, public_id)
     require(policies.can_change_body(request.actor, holder.seat.body))
     conditions = [Link(one, "") for one in [holder.seat.body.renewal_conditions] if one]
-    form = forms.RenewalForm(posted(request))
-    return _answer_holder(request, holder, form, actions.renew_term, _("Renew the term"), warnings=conditions)
+    form, told = forms.RenewalForm(posted(request)), {"obstacle": policies.is_renewable(holder).reason}
+    if not holder.seat.body.term_months:
+        form.fields["until"].required, form.fields["until"].help_text = True, ""
+    return _answer_holder(request, holder, form, actions.renew_term, _("Renew the term"), warnings=conditions, **told)
 
 
 @login_required

@@ -56,6 +56,9 @@ function findSeen(selector, within = root) {
 function show() {
   const next = given.cloneNode(true), focus = document.activeElement;
   const around = root.contains(focus) && [focus.closest("[data-who]")?.id, focus.closest("section[id]")?.id];
+  // A page that was opened the day before serves on the day, also without a line.
+  const early = next.querySelector("#early");
+  if (early && Date.parse(tellTime()) >= Date.parse(early.dataset.until)) [early.hidden, next.querySelector("#desk").hidden] = [true, false];
   draw(next, steps, line, tellTime());
   const [before, after] = [root, next].map((one) => one.querySelector("#ballot [name=vote]").value);
   if (before !== after) root.querySelector("#form-count").reset();

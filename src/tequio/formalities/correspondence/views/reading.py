@@ -16,7 +16,8 @@ from tequio.formalities.correspondence import papers, policies, queries
 from tequio.formalities.correspondence.lists import LETTERS, REGISTER
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.papers.setting import write_pdf, write_word
-from tequio.formalities.correspondence.words import cut_private, list_copies
+from tequio.formalities.correspondence.vocab import WORDS
+from tequio.formalities.correspondence.words import cut_private, find_placeholders, list_copies
 from tequio.formalities.signing import queries as signing
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -89,6 +90,7 @@ def _tell_waiting(request: Request, letter: Letter) -> dict[str, Any]:
     return {
         "settles": [one for one in waiting if policies.can_settle_routing(request.actor, one)],
         "stranded": [one for one in waiting if one.is_stranded],
+        "unfilled": letter.is_draft and find_placeholders(getattr(letter, name) for name in WORDS).values(),
         "inherited": [one for one in waiting if one.heir],
     }
 

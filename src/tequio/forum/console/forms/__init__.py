@@ -344,6 +344,7 @@ class SuspensionForm(NoteForm):
 class StrikeForm(NoteForm):
     """A note was wrong."""
 
+    NEEDED = ("text",)
     heading, button, shown_if = _("Strike out an earlier note"), _("Strike it out"), "undoable"
     lede = _("It stays in sight, struck out, with your reason.")
 

@@ -16,7 +16,7 @@ from tequio.formalities.correspondence import queries as letters
 from tequio.forum.sessions import actions, policies, queries
 from tequio.forum.sessions.forms import ItemForm, PaperForm, WhyForm
 from tequio.forum.sessions.models import Item, Session
-from tequio.forum.sessions.vocab import FIXED
+from tequio.forum.sessions.vocab import FIXED, ItemKind
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -42,6 +42,7 @@ def show_agenda(request: Request, public_id: str) -> HttpResponse:
         points=points,
         loose=loose,
         fixed=FIXED,
+        **_find_ends(points),
         waiting=queries.find_waiting(session),
         screenings=found.values(),
     )
@@ -77,6 +78,7 @@ def edit_item(request: Request, public_id: str, item_id: str) -> HttpResponse:
         ItemForm(posted(request), session=session, item=item),
         partial(actions.save_item, session=session, item=item),
         title=_("Change %(cite)s") % {"cite": item.cite},
+        obstacle=_tell_if_dealt_with(item),
         back=_link_agenda(session, item),
     )
 
@@ -106,6 +108,7 @@ def remove_item(request: Request, public_id: str, item_id: str) -> HttpResponse:
         partial(actions.remove_item, item=item),
         title=_("Take %(cite)s off the agenda") % {"cite": item.cite},
         lede=item.text,
+        obstacle=_tell_if_dealt_with(item, *item.children.all()),
         goes=[*item.children.filter(is_withdrawn=False), *item.papers.all()],
         button=_("Take it off"),
         is_danger=True,
@@ -150,17 +153,31 @@ def remove_paper(request: Request, public_id: str, paper_id: str) -> HttpRespons
     """Take a paper away, after asking."""
     session = _find_writable(request, public_id)
     paper = get_object_or_404(session.papers, public_id=paper_id)
+    annexed = _("This paper is an annex to an agreement, so it cannot be removed.")
     return answer_form(
         request,
         WhyForm(posted(request), session=session),
         partial(actions.remove_paper, paper=paper),
         title=_("Remove this paper"),
         lede=paper.title,
+        obstacle=annexed if queries.is_referred_to(paper) else "",
         button=_("Take it off"),
         is_danger=True,
         back=_link_agenda(session, None),
         done=_("A paper was taken away."),
     )
+
+
+def _find_ends(points: list[Item]) -> dict[str, list[Item]]:
+    """Return the items that cannot move up, and those that cannot move down: none passes the roll call or the act."""
+    loose = [one for one in points if one.kind not in (ItemKind.ROLL, ItemKind.ACT)]
+    runs = [run for run in (loose, *(one.subitems for one in points)) if run]
+    return {"tops": [run[0] for run in runs], "bottoms": [run[-1] for run in runs]}
+
+
+def _tell_if_dealt_with(*items: Item) -> str:
+    is_dealt_with = any(queries.is_referred_to(one) for one in items)
+    return _("The session has dealt with this point, so it cannot be changed.") if is_dealt_with else ""
 
 
 def _find_writable(request: Request, public_id: str) -> Session:
