@@ -147,6 +147,8 @@ class AssignForm(RefusableForm):
 class GroupForm(RefusableForm):
     """Name what some points have in common."""
 
+    NEEDED = ("title", "known")
+
     title = forms.CharField(
         label=_("What do they have in common?"),
         required=False,

@@ -193,6 +193,8 @@ class UploadForm(Plain):
 class ConfirmForm(Plain):
     """Into which plan an imported document goes."""
 
+    NEEDED = ("plan", "name", "start", "end")  # a plan that is there, or all three of a new one
+
     plan = forms.ModelChoiceField(
         label=_("Plan"),
         queryset=ActionPlan.objects.none(),
@@ -228,8 +230,6 @@ class ConfirmForm(Plain):
         if not choices:
             self.fields["plan"].widget = forms.HiddenInput()
             self.fields["name"].label = _("Name of the plan")
-        for name in ("plan", "name", "start", "end"):  # a new plan needs all three
-            self.fields[name].is_needed = bool(suggested) or not choices  # type: ignore[attr-defined]
 
     def typed_values(self) -> dict[str, str]:
         """Return what was changed in the form, right or wrong, to fill it in again; a plan by its public id."""

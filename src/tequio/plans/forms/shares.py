@@ -32,6 +32,8 @@ class SharesForm(Plain):
 class ShareRow(Row):
     """A party with its milestones and its minimum, or an ally."""
 
+    NEEDED = ("milestones",)
+
     name = forms.CharField(
         label=_("Government or institution"),
         max_length=240,
@@ -41,6 +43,7 @@ class ShareRow(Row):
     role = forms.ChoiceField(label=_("What it is"), choices=ShareRole.choices, initial=ShareRole.PARTY)
     milestones = forms.ModelMultipleChoiceField(
         label=_("Its milestones"),
+        help_text=_("A party needs at least one."),
         queryset=Milestone.objects.none(),
         required=False,
         widget=forms.CheckboxSelectMultiple,

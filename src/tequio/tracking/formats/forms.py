@@ -104,6 +104,8 @@ class ApprovalForm(RefusableForm):
 class AskForm(RefusableForm):
     """For which period, and by when, the axes fill the format."""
 
+    NEEDED = ("period", "label")
+
     period = forms.ModelChoiceField(
         label=_("Period of the plan"), queryset=Period.objects.none(), required=False, empty_label=_("None of them")
     )

@@ -53,6 +53,8 @@ class MoveForm(RefusableForm):
 class DecisionForm(RefusableForm):
     """What the coordination says of proposed dates."""
 
+    NEEDED = ("reason",)
+
     reason = forms.CharField(
         label=_("Reason"),
         help_text=_("Needed to decline."),

@@ -18,6 +18,7 @@ from django.views.decorators.http import require_POST
 from tequio.contributions import actions as contributions
 from tequio.contributions.vocab import Kind, Purpose
 from tequio.kit import clock
+from tequio.kit.days import write_day
 from tequio.kit.approval import find_approval
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -27,7 +28,7 @@ from tequio.questionnaires import queries as questionnaires
 from tequio.record import queries as record
 from tequio.tracking.formats import actions, exports, policies, queries
 from tequio.tracking.formats.forms import AdoptForm, ApprovalForm, AskForm, ObservationForm, ProposalForm, WordingForm
-from tequio.tracking.formats.models import IndicatorFormat
+from tequio.tracking.formats.models import IndicatorFormat, ObservationWindow
 from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import hand_over_records
 from tequio.web.forms import posted, question_long_period
@@ -162,6 +163,7 @@ def propose(request: Request, public_id: str, slug: str, format_id: str) -> Http
             actions.propose_format(format=found, **form.cleaned_data, actor=request.actor, at=clock.now())
             return redirect(found.get_absolute_url() + "observaciones/")
     said: dict[str, Any] = {"title": _("Propose it to the members"), "send": _("Propose")}
+    said["obstacle"] = "" if found.plan.is_published else _("Publish its plan first: nobody sees it before.")
     return page(request, "tracking/format_change.html", format=found, form=form, kind="propose", **said)
 
 
@@ -180,6 +182,7 @@ def observations(request: Request, public_id: str, slug: str, format_id: str) ->
         "tracking/format_observations.html",
         format=found,
         window=window,
+        earlier=found.windows.exclude(pk=window.pk) if window else [],
         deadline=queries.deadline_of(window) if window else None,
         is_over=bool(window and window.is_over(on=request.jurisdiction.day_of(clock.now()))),
         rows=rows,
@@ -230,8 +233,16 @@ def approve(request: Request, public_id: str, slug: str, format_id: str) -> Http
         with form.showing_refusals():
             actions.approve_format(format=found, **form.cleaned_data, actor=request.actor, at=clock.now())
             return redirect(found)
-    title = _("Record its approval")
-    return page(request, "tracking/format_change.html", format=found, form=form, title=title, kind="approve")
+    said: dict[str, Any] = {"title": _("Record its approval"), "obstacle": _find_approval_obstacle(found, window)}
+    return page(request, "tracking/format_change.html", format=found, form=form, kind="approve", **said)
+
+
+def _find_approval_obstacle(found: IndicatorFormat, window: ObservationWindow | None) -> str:
+    if window is None:
+        return _("Propose it to the members first.")
+    if window.is_over(on=found.plan.jurisdiction.day_of(clock.now())):
+        return ""
+    return _("Its members may still comment on it until %(day)s.") % {"day": write_day(window.closes_on)}
 
 
 @login_required
