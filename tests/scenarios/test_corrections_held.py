@@ -4,11 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from datetime import datetime, timedelta
+from decimal import Decimal
 from pathlib import Path
 from typing import Any
 
 import pytest
 from django.core.cache import cache
+from django.urls import reverse
 
 from tequio.agreements.pacts import actions as pacts
 from tequio.agreements.tests import test_addenda as addenda
@@ -18,6 +20,7 @@ from tequio.catalogue.inventory.models import Holding
 from tequio.catalogue.planning import actions as planning
 from tequio.catalogue.tests import worlds_inventory, worlds_planning
 from tequio.config.api import root
+from tequio.contributions.tests import worlds as talk
 from tequio.diagnostics import actions as diagnostics
 from tequio.diagnostics.models import Diagnosis
 from tequio.diagnostics.requests import actions as requests
@@ -37,12 +40,20 @@ from tequio.forum.tests.worlds_floor import agreed, held, noting, opened
 from tequio.forum.tests.worlds_governance import propose_rules
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
+from tequio.kit.days import write_day
+from tequio.plans import actions as plans
+from tequio.plans.queries import review_address, review_days
+from tequio.plans.tests import worlds as planned
 from tequio.practices.rulings.actions import publish_addendum
 from tequio.practices.rulings.models import Ruling
 from tequio.practices.tests import test_late_conflicts as conflicts
 from tequio.practices.tests.worlds_rulings import ruled
+from tequio.questionnaires.actions import Given
 from tequio.record import keeper
 from tequio.replay.monitor import Asked, watch
+from tequio.tracking import actions as tracking
+from tequio.tracking.formats import actions as formats
+from tequio.tracking.tests import worlds as followed
 
 pytestmark = pytest.mark.slow
 
@@ -157,3 +168,51 @@ def test_accepts_a_session_called_again_and_another_file_of_an_act(look: Any, at
 
     type(act).objects.update(text=act.text.replace("Era otro archivo.", ""))
     assert act.public_id in look()
+
+
+def test_accepts_a_review_that_was_shortened_from_its_page(look: Callable[[], str], client: Any, at: datetime) -> None:
+    world, day = followed.nuevo_leon(at), at.date()
+    draft = planned.plan(world, at, name="Un plan en revisión")
+    review = plans.open_review(thing=draft, closes_on=day + timedelta(days=335), actor=world.coordination, at=at)
+    page, url = review_address(review), reverse("plans:shorten_review", args=["nl", review.public_id])
+    earliest = day + timedelta(days=review_days(world.jurisdiction))
+    assert not look()
+    client.force_login(world.coordination.user)
+    assert url in client.get(page).text
+
+    assert client.post(url, {"closes_on": earliest - timedelta(days=1), "reason": "Error."}).status_code == 422
+    assert client.post(url, {"closes_on": earliest, "reason": "Se invirtieron día y mes."}).status_code == 302
+
+    shown = client.get(page).text
+    assert f"era el {write_day(review.closes_on)} y se adelantó al {write_day(earliest)}" in shown
+    assert "Se invirtieron día y mes." in shown
+    assert url not in shown
+    assert not look()
+
+
+def test_accepts_undone_reviews_and_a_corrected_format(look: Callable[[], str], at: datetime) -> None:
+    world = followed.nuevo_leon(at)
+    leaf, by = followed.milestone(world.lab, "Convenios"), {"reason": "Error.", "actor": world.coordination, "at": at}
+    plans.withdraw_commitment(commitment=world.lab, **by)
+    counted = followed.counted(followed.milestone(world.lab, "Reglas"), "100", at=at)
+    plans.publish_commitment(commitment=world.lab, **by)
+    followed.finish(leaf, world.liaison, world.coordination, at)
+    low, high, back = (followed.hand_in(counted, world.liaison, at, value=Decimal(n)) for n in (10, 90, 5))
+    followed.accept(high, world.coordination, at)
+    followed.give_back(back, world.coordination, at)
+    talk.answer(talk.ask(world, high, at)[0], world.liaison, at)
+    filled = followed.filled_format(world, at)
+    proof = formats.review_indicator(piece=followed.prove(filled, world.liaison, at), decision="accepted", **by)
+    assert not look()
+
+    for piece in (leaf.evidence.earliest("pk"), high, back):
+        tracking.undo_review(evidence=piece, **by)
+    formats.undo_indicator_review(piece=proof, **by)
+    given = {filled.response.answers.all()[0].question.code: Given(text="8")}
+    formats.correct_format(filled=filled, given=given, **by | {"actor": world.liaison})
+    assert not look()
+
+    followed.accept(low, world.coordination, at)
+    followed.give_back(leaf.evidence.earliest("pk"), world.coordination, at)
+    formats.review_indicator(piece=proof, decision="accepted", **by)
+    assert not look()

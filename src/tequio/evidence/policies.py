@@ -9,7 +9,7 @@ from tequio.evidence.models import P, Piece, PieceQuerySet
 from tequio.evidence.vocab import EvidenceState
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
-from tequio.people.models import Jurisdiction
+from tequio.people.models import Jurisdiction, Office
 from tequio.people.policies import can_stand_apart
 from tequio.people.queries import Officer
 from tequio.people.vocab import CIVIL_SOCIETY
@@ -21,6 +21,19 @@ def can_review(actor: Actor, piece: Piece, *, place: Jurisdiction) -> Decision:
         return no(_("Only those who review evidence here can do that."))
     if piece.state != EvidenceState.SUBMITTED:
         return no(_("This evidence is no longer waiting for a review."))
+    return _can_judge_piece(actor, piece, place)
+
+
+def can_take_review_back(actor: Actor, piece: Piece, *, reviewer: Office | None, place: Jurisdiction) -> Decision:
+    """Let a reviewed piece wait again: who may review it, in the institution that did. Nobody overrules another."""
+    if reviewer is None or piece.state not in (EvidenceState.ACCEPTED, EvidenceState.RETURNED):
+        return no(_("This evidence has no review to undo."))
+    if not isinstance(actor, Officer) or actor.institution_id != reviewer.institution.current_id:
+        return no(_("Only the institution that reviewed it can undo that review."))
+    return _can_judge_piece(actor, piece, place)
+
+
+def _can_judge_piece(actor: Officer, piece: Piece, place: Jurisdiction) -> Decision:
     if piece.submitted_by_id == actor.user.pk:
         return no(_("You handed it in: a second person has to review it."))
     body = piece.office.institution.current_id

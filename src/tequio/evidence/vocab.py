@@ -51,6 +51,10 @@ class EvidenceState(models.TextChoices):
 STANDING_PIECES = (EvidenceState.SUBMITTED, EvidenceState.ACCEPTED)
 
 
+# Stands where a decision would, once a review is taken back.
+UNDONE = "undone"
+
+
 class ReviewDecision(models.TextChoices):
     """What a reviewer may say."""
 

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import date, datetime
 
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
@@ -95,6 +95,14 @@ def can_change_review(actor: Actor, review: PublicReview) -> Decision:
     if review.withdrawn_at is not None:
         return no(_("This review was withdrawn."))
     return can_open_review(actor, review.thing)
+
+
+def can_shorten_review(actor: Actor, review: PublicReview, *, on: date) -> Decision:
+    """Bring its last day forward: the same people, while everybody would still have the place's usual time."""
+    allowed = can_change_review(actor, review)
+    if allowed and review.closes_on <= queries.find_earliest_close(review, on=on):
+        return no(_("Its time to comment cannot be any shorter than it is."))
+    return allowed
 
 
 def can_move_milestone(actor: Actor, milestone: Milestone, at: datetime | None = None) -> Decision:

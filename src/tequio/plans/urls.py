@@ -72,6 +72,7 @@ urlpatterns: list[URLPattern] = [
     _private_path("planes", "revision/", reviews.open_plan_review, "open_plan_review"),
     _private_path("compromisos", "revision/", reviews.open_review, "open_review"),
     _private_path("revisiones", "prolongar/", reviews.extend_review, "extend_review"),
+    _private_path("revisiones", "acortar/", reviews.shorten_review, "shorten_review"),
     _private_path("revisiones", "retirar/", reviews.withdraw_review, "withdraw_review"),
     _private_path("planes", "editar/", plans.edit_plan, "edit_plan"),
     _private_path("planes", "publicar/", plans.publish_plan, "publish_plan"),

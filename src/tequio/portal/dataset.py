@@ -72,6 +72,8 @@ from tequio.practices.bank.events import CopyRemoved, SheetWithdrawn
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
 from tequio.reports.events import ReportWithdrawn
+from tequio.tracking.events import ReviewUndone
+from tequio.tracking.formats.events import FormatReviewUndone
 from tequio.training.events import CycleWithdrawn
 from tequio.training.library.events import MaterialWithdrawn
 from tequio.web import keeper, large
@@ -89,6 +91,7 @@ TAKEN_BACK = (
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
     AppealWithdrawn, CallWithdrawn, ProgrammeWithdrawn, ClaritySurveyWithdrawn,
     ReportWithdrawn, RequestReportWithdrawn, ScanRemoved, PaperActWithdrawn,
+    FormatReviewUndone, ReviewUndone,
     VersionErased, VersionWithdrawn, BriefWithdrawn, DiagnosisWithdrawn,
 )  # fmt: skip
 _TAKING_BACK = (

@@ -20,7 +20,7 @@ GROUPS = {
     "avances": Group(
         pgettext_lazy("news", "Progress"),
         """tracking.status-reported tracking.dated-status-reported tracking.period-reported tracking.evidence-accepted
-        tracking.evidence-returned tracking.evidence-withdrawn tracking.commitment-assessed
+        tracking.evidence-returned tracking.review-undone tracking.evidence-withdrawn tracking.commitment-assessed
         tracking.evaluation-published agreements.practice-reported lab.pilot-stopped lab.pilot-resumed""",
     ),
     "compromisos": Group(
@@ -33,7 +33,7 @@ GROUPS = {
     "fechas": Group(
         _("Changes of dates"),
         """plans.milestone-moved tracking.move-accepted plans.review-extended consultations.call-extended
-        consultations.call-closed practices.call-extended""",
+        plans.review-shortened consultations.call-closed practices.call-extended""",
     ),
     "participacion": Group(
         pgettext_lazy("news", "Participation"),

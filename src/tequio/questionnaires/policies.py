@@ -114,6 +114,15 @@ def can_fill(actor: Actor, response: Response, token: str = "") -> Decision:
     return YES
 
 
+def can_correct_response(actor: Actor, response: Response) -> Decision:
+    """Send other answers in place of those that an institution sent: that institution, while answers are taken."""
+    if not _is_theirs(actor, response, ""):
+        return no(_("Only whoever is answering this can change it."))
+    if not response.is_submitted or response.version.questionnaire.state == State.CLOSED:
+        return no(_("This questionnaire takes no answers now."))
+    return YES
+
+
 def can_view_response(actor: Actor, response: Response, token: str = "") -> Decision:
     """Read answers: whoever gives them and coordination; everybody, what institutions sent where it is public."""
     questionnaire = response.version.questionnaire

@@ -72,6 +72,7 @@ urlpatterns: list[URLPattern] = [
     route_page("hitos", milestones.report, "report_status", "estatus/"),
     route_page("hitos", milestones.submit, "submit_evidence", "evidencia/"),
     route_page("hitos", milestones.review, "review_evidence", rf"{_PIECE}/revisar/"),
+    route_page("hitos", milestones.undo_review, "undo_review", rf"{_PIECE}/deshacer-revision/"),
     route_page("hitos", milestones.withdraw, "withdraw_evidence", rf"{_PIECE}/retirar/"),
     route_page("hitos", milestones.resubmit, "resubmit_evidence", rf"{_PIECE}/entregar-de-nuevo/"),
     route_page("hitos", moves.dates, "milestone_dates", "fechas/"),

@@ -60,6 +60,7 @@ class Cause(models.TextChoices):
     ACCEPTANCE = "acceptance", _("Its evidence was accepted")
     RETURN = "return", _("Its evidence was returned")
     WITHDRAWAL = "withdrawal", _("Its evidence was withdrawn")
+    UNDOING = "undoing", _("The acceptance of its evidence was undone")
 
 
 # Who may answer for milestones, and so report on them: the lists of a form in which a party stands, and its parts in a

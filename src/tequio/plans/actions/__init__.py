@@ -27,7 +27,13 @@ from tequio.plans.actions.passing import pass_on_commitment
 from tequio.plans.actions.plain import save_plain_commitment
 from tequio.plans.actions.plans import change_plan, open_plan, publish_plan, withdraw_plan
 from tequio.plans.actions.reference import change_form_rules, load_reference
-from tequio.plans.actions.reviews import change_review_rules, extend_review, open_review, withdraw_review
+from tequio.plans.actions.reviews import (
+    change_review_rules,
+    extend_review,
+    open_review,
+    shorten_review,
+    withdraw_review,
+)
 from tequio.plans.actions.roadmap import save_deliverables, save_roadmap
 from tequio.plans.actions.shares import save_shares
 from tequio.plans.actions.tree import (

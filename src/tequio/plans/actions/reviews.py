@@ -11,6 +11,7 @@ from tequio.contributions import actions as contributions
 from tequio.contributions.vocab import Purpose
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.days import write_day
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
@@ -62,7 +63,7 @@ def extend_review(*, review: PublicReview, closes_on: date, reason: str, actor: 
     thing = _lock_thing(review.thing)
     require(policies.can_change_review(actor, review))
     if closes_on <= review.closes_on or closes_on < queries.place_of(thing).day_of(at):
-        raise Refused("closes_on", _("Choose a later day: the time to comment cannot be shortened."))
+        raise Refused("closes_on", _("Choose a later day. To shorten the time to comment, use its own page."))
     review.closes_on, review.reason = closes_on, take_reason(reason)
     review.save()
     _open_thread(review, actor=actor, at=at)
@@ -72,6 +73,37 @@ def extend_review(*, review: PublicReview, closes_on: date, reason: str, actor: 
         number=review.publication.number,
         closes_on=closes_on,
         why=hash_text(review.reason),
+    )
+    record(fact, actor=actor, at=at)
+    return review
+
+
+@transaction.atomic
+def shorten_review(*, review: PublicReview, closes_on: date, reason: str, actor: Actor, at: datetime) -> PublicReview:
+    """Bring the last day to comment forward, with a reason that is published beside both days.
+
+    Raises Refused for a day that has gone by, or that leaves less than the place's usual days since it opened.
+    """
+    review = lock_row(PublicReview.objects, review.pk)
+    thing = _lock_thing(review.thing)
+    place, before = queries.place_of(thing), review.closes_on
+    require(policies.can_shorten_review(actor, review, on=place.day_of(at)))
+    earliest = queries.find_earliest_close(review, on=place.day_of(at))
+    if not earliest <= closes_on < before:
+        days = {"first": write_day(earliest), "last": write_day(before)}
+        raise Refused("closes_on", _("Choose a day from %(first)s on, and before %(last)s.") % days)
+    why = take_reason(reason)
+    review.closes_on = closes_on
+    review.shortenings.append({"before": before.isoformat(), "after": closes_on.isoformat(), "reason": why})
+    review.save()
+    _open_thread(review, actor=actor, at=at)
+    fact = events.ReviewShortened(
+        tenant=place.urn,
+        subject=thing.urn,
+        number=review.publication.number,
+        closed_on=before,
+        closes_on=closes_on,
+        why=hash_text(why),
     )
     record(fact, actor=actor, at=at)
     return review

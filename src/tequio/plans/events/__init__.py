@@ -22,6 +22,7 @@ from tequio.plans.events.commitments import (
     ReviewExtended,
     ReviewOpened,
     ReviewRulesChanged,
+    ReviewShortened,
     ReviewWithdrawn,
 )
 from tequio.plans.events.documents import (

@@ -222,6 +222,20 @@ class ReviewExtended(Fact):
     why: str
 
 
+class ReviewShortened(Fact):
+    """A public review that took comments until `closed_on` takes them until an earlier day."""
+
+    name = "plans.review-shortened"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s shortened the public review: until %(closes_on)s, not %(closed_on)s (version %(number)s).")
+    shown = (Shown("reviews", key=_REVIEW, says={"closes_on": "closes_on"}),)
+
+    number: int
+    closed_on: date
+    closes_on: date
+    why: str
+
+
 class ReviewWithdrawn(Fact):
     """A draft is no longer public."""
 

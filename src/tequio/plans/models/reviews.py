@@ -41,6 +41,8 @@ class PublicReview(models.Model):
     closes_on = models.DateField(_("until"))
     # Why it was prolonged or taken back, for everybody.
     reason = models.TextField(blank=True)
+    # Each time that its last day was brought forward, oldest first: the days `before` and `after`, and the `reason`.
+    shortenings = models.JSONField(default=list, blank=True)
     # Taken back from the public, with the reason that the page of versions shows.
     withdrawn_at = models.DateTimeField(null=True, blank=True)
 
@@ -70,6 +72,12 @@ class PublicReview(models.Model):
         thing = self.commitment or self.plan
         assert thing is not None, "the constraint says that it is of one"  # noqa: S101
         return thing
+
+    @property
+    def shortened(self) -> list[tuple[date, date, str]]:
+        """The same, to be read: the day before, the day after, and why."""
+        read = date.fromisoformat
+        return [(read(one["before"]), read(one["after"]), one["reason"]) for one in self.shortenings]
 
     def is_open(self, *, on: date) -> bool:
         """Tell whether comments are taken on a day, both ends included."""

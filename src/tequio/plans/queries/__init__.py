@@ -59,6 +59,7 @@ from tequio.plans.queries.preview import count_questions, is_unsure, preview_con
 from tequio.plans.queries.readiness import Readiness, readiness_of
 from tequio.plans.queries.readings import pieces_by_draft
 from tequio.plans.queries.reviews import (
+    find_earliest_close,
     offer_commitments,
     place_of,
     public_reviews,

@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Iterable
 from dataclasses import dataclass
+from datetime import date, timedelta
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -164,3 +165,8 @@ def _is_final(thing: Any) -> bool:
 
 def _owner_column(thing: ActionPlan | Commitment) -> str:
     return "commitment" if isinstance(thing, Commitment) else "plan"
+
+
+def find_earliest_close(review: PublicReview, *, on: date) -> date:
+    """Return the earliest last day of a review: the place's usual days since it opened, or today."""
+    return max(on, review.opens_on + timedelta(days=review_days(place_of(review.thing))))

@@ -149,3 +149,15 @@ def test_an_unsure_reading_is_written_only_from_its_own_preview(
     preview = reverse("plans:preview", args=[slug, left.public_id])
     client.post(preview, {"plan": drafts.plan.pk, "guide": queries.hash_guide(left)})
     assert left.commitments.count() == 5
+
+
+@pytest.mark.slow
+def test_a_title_that_the_plan_already_has_is_pointed_out(client: Client, drafts: SimpleNamespace) -> None:
+    client.force_login(drafts.coordination.user)
+    upload(client, drafts, papers.zipped({"a.txt": FORM, "b.txt": SHEET, "c.txt": FORM + b"\n"}), "f.zip")
+
+    url = reverse("plans:import_all", args=[drafts.jurisdiction.slug])
+    report = client.post(url, {"plan": drafts.plan.pk}, follow=True).text
+
+    assert report.count("repite lo que el plan ya tiene") == 1
+    assert "c.txt» repite" in report

@@ -11,16 +11,18 @@ from django.db.models import QuerySet
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.functional import Promise
+from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy, ngettext
 
 from tequio.kit.clock import now
 from tequio.kit.policy import Denied, Refused, require
+from tequio.kit.text import fold
 from tequio.people.queries import Request
 from tequio.planreader.recognise import Reading
 from tequio.plans import actions, policies, queries
 from tequio.plans.forms.plans import ConfirmForm
-from tequio.plans.models import ActionPlan, ImportedDocument
+from tequio.plans.models import ActionPlan, Commitment, ImportedDocument
 from tequio.plans.papers.matrix import read_own_document
 from tequio.plans.views.documents import form_to_confirm, plan_query
 from tequio.plans.views.refresh import show_waiting
@@ -103,5 +105,15 @@ def _confirm_documents(request: Request, waiting: list[ImportedDocument], form: 
         else:
             written += 1
             plan = plan if isinstance(plan, ActionPlan) else made[0].plan
+            _warn_of_doubles(request, document, made)
     said = ngettext("%(n)s document was imported.", "%(n)s documents were imported.", written) % {"n": written}
     messages.success(request, said + " " + _("Nothing is published: look at each draft."))
+
+
+def _warn_of_doubles(request: Request, document: ImportedDocument, made: list[Commitment]) -> None:
+    """Name the titles of a document that its plan had already, and the way to take them back."""
+    others = made[0].plan.commitments.exclude(pk__in=[one.pk for one in made]).values_list("title", flat=True)
+    known = {fold(title) for title in others}
+    if twice := [one.title for one in made if one.title and fold(one.title) in known]:
+        said = _("“%(name)s” repeats what the plan already has: %(titles)s. Open it below to undo its import.")
+        messages.warning(request, said % {"name": document.name, "titles": Truncator("; ".join(twice)).chars(300)})

@@ -66,10 +66,28 @@ def extend_review(request: Request, public_id: str) -> HttpResponse:
         form,
         partial(actions.extend_review, review=found),
         title=_("Extend the time to comment"),
-        lede=_("Comments are now taken until %(day)s. The deadline can only be extended.")
-        % {"day": day(found.closes_on)},
+        lede=_("Comments are now taken until %(day)s.") % {"day": day(found.closes_on)},
         back=Link(found.thing, queries.review_address(found)),
         done=_("The time to comment was extended, and the reason is public."),
+    )
+
+
+def shorten_review(request: Request, public_id: str) -> HttpResponse:
+    """Bring the last day to comment forward, with the reason."""
+    found, today = _changeable_review(request, public_id), clock.today(request.jurisdiction.time_zone)
+    require(policies.can_shorten_review(request.actor, found, on=today))
+    earliest = queries.find_earliest_close(found, on=today)
+    days = {"day": day(found.closes_on), "first": day(earliest)}
+    return answer_form(
+        request,
+        ReviewForm(posted(request), closes_on=earliest, is_longer=True),
+        partial(actions.shorten_review, review=found),
+        title=_("Shorten the time to comment"),
+        lede=_("Its last day is %(day)s. The earliest that it can be is %(first)s.") % days,
+        warnings=[Link(_("Its page will show both days, and your reason."), "")],
+        button=_("Shorten it"),
+        back=Link(found.thing, queries.review_address(found)),
+        done=_("The time to comment was shortened, and the reason is public."),
     )
 
 
@@ -119,6 +137,7 @@ def _review_page(request: Request, wanted: dict[str, Any]) -> HttpResponse:
     thing, address = found.thing, queries.review_address(found)
     if request.path != address:
         return redirect(address, permanent=True)
+    today = clock.today(request.jurisdiction.time_zone)
     return page(
         request,
         "plans/review.html",
@@ -127,11 +146,12 @@ def _review_page(request: Request, wanted: dict[str, Any]) -> HttpResponse:
         title=queries.review_title(found),
         lines=queries.review_lede(found) if found.commitment else queries.review_text(found)[0].lines,
         parts=queries.review_form(found),
-        is_open=found.is_open(on=clock.today(request.jurisdiction.time_zone)),
+        is_open=found.is_open(on=today),
         is_final=policies.is_public(thing),
         annex=contributed.begin_annex(thing.urn, most=ANNEX_ON_PAGE),
         comment_url=thread_url(request.jurisdiction, thing.urn, purpose=Purpose.REVIEW),
         may_change=policies.can_change_review(request.actor, found),
+        may_shorten=policies.can_shorten_review(request.actor, found, on=today),
         mark=record.about(thing.urn),
     )
 

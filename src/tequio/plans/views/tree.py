@@ -7,7 +7,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib import messages
-from django.db.models import prefetch_related_objects
+from django.db.models import Q, prefetch_related_objects
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
@@ -153,7 +153,8 @@ def remove_node(request: Request, public_id: str, kind: str, pk: str) -> HttpRes
             REMOVE[kind](**keywords)
             messages.success(request, _("It was removed."))
             return redirect("plans:tree", request.jurisdiction.slug, public_id)
-    return page(request, "plans/node_remove.html", commitment=found, form=form, node=node, kind=kind)
+    is_held = kind == "objetivo" and found.milestones.filter(Q(objective=node) | Q(group__objective=node)).exists()
+    return page(request, "plans/node_remove.html", commitment=found, form=form, node=node, kind=kind, is_held=is_held)
 
 
 @require_POST

@@ -6,6 +6,7 @@ from tequio.tracking.actions.evidence import (
     review_evidence,
     state_copy,
     submit_evidence,
+    undo_review,
     withdraw_evidence,
 )
 from tequio.tracking.actions.moves import decide_move, propose_move, withdraw_move

@@ -108,6 +108,8 @@ def undo_claim(standing: Standing, cause: Cause, *, actor: Actor, at: datetime) 
         return False
     was = copy_standing(standing)
     told = StatusChange.objects.filter(milestone=milestone, is_claim=False, cause__in=(Cause.REPORT, Cause.ACCEPTANCE))
+    if undone := StatusChange.objects.filter(milestone=milestone, cause=Cause.UNDOING).order_by("-pk").first():
+        told = told.exclude(status=Status.FINISHED, pk__lt=undone.pk)  # what verified it then no longer does
     before = told.order_by("-pk").first()
     standing.status = before.status if before else Status.NOT_STARTED
     standing.is_claim = False

@@ -12,11 +12,13 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import find_cited_file, write_address
 from tequio.evidence import checks
-from tequio.evidence.vocab import EvidenceState
+from tequio.evidence.vocab import UNDONE, EvidenceState
 from tequio.files.queries import examine_first
 from tequio.kit.actor import Actor
+from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
 from tequio.plans.models import Milestone
 from tequio.record.actions import record
 from tequio.tracking import policies, progress, queries
@@ -28,6 +30,7 @@ from tequio.tracking.events import (
     EvidenceReturned,
     EvidenceSubmitted,
     EvidenceWithdrawn,
+    ReviewUndone,
 )
 from tequio.tracking.models import Evidence, Review, Standing
 from tequio.tracking.vocab import Cause, Status
@@ -120,6 +123,44 @@ def review_evidence(
         evidence.save(update_fields=["state"])
         taken = _telling.undo_claim(standing, Cause.RETURN, actor=actor, at=at)
         fact = EvidenceReturned(**about, status=standing.code, takes_back=taken, evidence=evidence.proofs)
+    record(fact, actor=actor, at=at)
+    return review
+
+
+@transaction.atomic
+def undo_review(*, evidence: Evidence, reason: str, actor: Actor, at: datetime) -> Review:
+    """Take back an acceptance or a return, with a public reason: the piece waits for its review again.
+
+    A milestone that only this piece verified is a claim again. A claim that fell with a return does not come back.
+    """
+    milestone = _telling.lock_milestone(evidence.milestone)
+    evidence = _lock_piece(evidence, milestone)
+    require(policies.can_undo_review(actor, evidence))
+    officer, was = _telling.officer(actor), evidence.state
+    review = Review.objects.create(
+        evidence=evidence,
+        decision=UNDONE,
+        reason=take_reason(reason),
+        office=officer.office,
+        person=officer.user,
+        at=at,
+    )
+    evidence.state = EvidenceState.SUBMITTED
+    evidence.save(update_fields=["state"])
+    standing = _telling.load_standing(milestone)
+    reopens = was == EvidenceState.ACCEPTED and _recount_accepted(standing, actor=actor, at=at)
+    fact = ReviewUndone(
+        **_telling.event_fields(milestone),
+        institution=officer.office.institution.urn,
+        piece=evidence.urn,
+        kind=evidence.kind,
+        was=was,
+        status=standing.code,
+        accepted_value=standing.accepted_value,
+        reopens=reopens,
+        why=hash_text(review.reason),
+        evidence=evidence.proofs,
+    )
     record(fact, actor=actor, at=at)
     return review
 
@@ -225,6 +266,20 @@ def _accept_piece(evidence: Evidence, standing: Standing, *, actor: Actor, at: d
         _telling.save_standing(standing, was=was, cause=Cause.ACCEPTANCE, actor=actor, at=at)
         return True
     if progress.has_target(milestone.target):
+        standing.save()
+    return False
+
+
+def _recount_accepted(standing: Standing, *, actor: Actor, at: datetime) -> bool:
+    """Count again what the accepted pieces prove; tell whether a finished milestone became a claim by that."""
+    milestone, was = standing.milestone, _telling.copy_standing(standing)
+    values = Evidence.objects.filter(milestone=milestone, state=EvidenceState.ACCEPTED).values_list("value", flat=True)
+    standing.accepted_value = max(filter(None, values), default=Decimal(0))
+    if standing.is_finished and not _telling.is_proven(milestone, standing):
+        standing.is_claim = True
+        _telling.save_standing(standing, was=was, cause=Cause.UNDOING, actor=actor, at=at)
+        return True
+    if standing.pk:
         standing.save()
     return False
 

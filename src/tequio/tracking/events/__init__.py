@@ -26,6 +26,7 @@ from tequio.tracking.events.steps import (
     EvidenceReturned,
     EvidenceSubmitted,
     EvidenceWithdrawn,
+    ReviewUndone,
     StatusesReported,
     StatusReported,
 )

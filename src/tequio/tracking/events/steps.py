@@ -332,6 +332,53 @@ class EvidenceWithdrawn(Fact):
     takes_back: bool
 
 
+class ReviewUndone(Fact):
+    """Whoever reviewed a piece took that back, and it waits again. `reopens`: its milestone is a claim again.
+
+    `was` is the decision that stood; `accepted_value`, what the other accepted pieces prove.
+    """
+
+    name = "tracking.review-undone"
+    topic = Topic.EVIDENCE
+    sentence = _(
+        "%(actor)s undid the review of evidence of “%(milestone)s” (%(kind)s). The milestone is now: %(status)s."
+    )
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {name: _LABELS[name] for name in ("status", "kind")}
+    shown = (
+        Shown("evidence", key=_PIECE, is_listed=False, says=dict.fromkeys(_REVIEWED, UNSAID)),
+        Shown(
+            "milestones",
+            key=_LEAF,
+            says={
+                "status": "status",
+                "since": if_so("reopens", at),
+                "accepted_value": "accepted_value",
+                "evidence.submitted": Plus(1),
+                "evidence.accepted": lambda body: Plus(-(body["data"]["was"] == "accepted")),
+                "evidence.returned": lambda body: Plus(-(body["data"]["was"] == "returned")),
+            },
+        ),
+        Shown(
+            "changes",
+            key=_CHANGE,
+            is_each=True,
+            is_listed=True,
+            when="reopens",
+            says={**_describe_change("undoing"), "was": just("finished")},
+        ),
+    )
+
+    milestone: str
+    institution: str
+    piece: str
+    kind: str
+    was: str
+    status: str
+    accepted_value: Decimal
+    reopens: bool
+    why: str
+
+
 class StatusesReported(Trace):
     """An office reported on many milestones at once; each report is a fact of its own."""
 

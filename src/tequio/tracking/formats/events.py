@@ -128,6 +128,18 @@ class FormatFilled(Fact):
     text: str
 
 
+class FormatCorrected(FormatFilled):
+    """An institution sent other answers in place of those of the hash `was`, which stay public."""
+
+    name = "tracking.format-corrected"
+    topic = Topic.PROGRESS
+    sentence = _("%(actor)s corrected the indicator format of the axis.")
+    shown = FormatFilled.shown
+
+    was: str
+    why: str
+
+
 class FormatEvidenceSubmitted(Fact):
     """An institution handed in evidence of an indicator."""
 
@@ -180,6 +192,22 @@ class FormatEvidenceReviewed(Fact):
     piece: str
     institution: str
     decision: str
+
+
+class FormatReviewUndone(Fact):
+    """Whoever reviewed evidence of an indicator took that back, and it waits again; `was` is what had been decided."""
+
+    name = "tracking.format-review-undone"
+    topic = Topic.EVIDENCE
+    sentence = _("%(actor)s undid the review of evidence of an indicator.")
+    shown = (Shown("indicator-evidence", key=_PIECE, is_listed=False),)
+
+    filled: str
+    indicator: str
+    piece: str
+    institution: str
+    was: str
+    why: str
 
 
 class FormatEvidenceWithdrawn(Fact):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
+from typing import Any
 
 from django.db import models
 from django.db.models import F, Q
@@ -125,6 +126,9 @@ class FilledFormat(models.Model):
     label = models.CharField(_("period"), max_length=80)
     due_on = models.DateField(_("due on"))
     response = models.OneToOneField(Response, on_delete=models.PROTECT, related_name="+")
+    # What was put right, oldest first: its day (`on`) and `reason`, and the day of what stood before (`first`). That
+    # `was` a review of a piece, accepted or returned, or "sent": the `response` of that public id.
+    corrections = models.JSONField(default=list, blank=True)
 
     class Meta:
         ordering = ["due_on", "commitment__order", "pk"]
@@ -144,6 +148,11 @@ class FilledFormat(models.Model):
     @property
     def urn(self) -> str:
         return record.urn("filled-format", self.public_id)
+
+    @property
+    def dated_corrections(self) -> list[dict[str, Any]]:
+        """Its corrections, with their days as dates."""
+        return [one | {name: date.fromisoformat(one[name]) for name in ("first", "on")} for one in self.corrections]
 
 
 class FormatEvidence(Piece):

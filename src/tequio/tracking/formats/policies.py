@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.evidence.policies import can_take_again, can_take_back
+from tequio.evidence.policies import can_take_again, can_take_back, can_take_review_back
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -63,6 +63,14 @@ def can_fill_format(actor: Actor, filled: FilledFormat) -> Decision:
     return questionnaires.can_fill(actor, filled.response)
 
 
+def can_correct_format(actor: Actor, filled: FilledFormat) -> Decision:
+    """Correct a format that was sent: its institution, while the axis is public."""
+    allowed = questionnaires.can_correct_response(actor, filled.response)
+    if allowed and not is_public(filled.commitment):
+        return no(_("This commitment is not public: nobody can report on it until it is."))
+    return allowed
+
+
 def can_view_filled(actor: Actor, filled: FilledFormat) -> Decision:
     """Read a filled format: everybody once it was sent; before, its institution and coordination."""
     commitment = filled.commitment
@@ -88,6 +96,15 @@ def can_review_indicator(actor: Actor, piece: FormatEvidence) -> Decision:
     """Accept or return evidence of an indicator: as any other evidence, where one may read the format."""
     is_seen = bool(can_view_filled(actor, piece.filled)) and queries.sees_piece(actor, piece)
     return can_review_piece(actor, piece, piece.filled.commitment, is_seen=is_seen)
+
+
+def can_undo_indicator_review(actor: Actor, piece: FormatEvidence) -> Decision:
+    """Take back the review of evidence of an indicator: as any other evidence."""
+    commitment = piece.filled.commitment
+    allowed = can_take_review_back(actor, piece, reviewer=piece.reviewer, place=commitment.plan.jurisdiction)
+    if allowed and not (is_public(commitment) and can_view_filled(actor, piece.filled)):
+        return no(_("This evidence can no longer be reviewed."))
+    return allowed
 
 
 def can_withdraw_proof(actor: Actor, piece: FormatEvidence) -> Decision:

@@ -30,6 +30,8 @@ urlpatterns: list[URLPattern] = [
     route_page("compromisos", filled.fill, "fill_format", f"{_FILLED}llenar/"),
     route_page("compromisos", filled.prove, "prove_indicator", f"{_FILLED}evidencia/"),
     route_page("compromisos", filled.review, "review_indicator", f"{_PIECE}revisar/"),
+    route_page("compromisos", filled.undo_review, "undo_indicator_review", f"{_PIECE}deshacer-revision/"),
+    route_page("compromisos", filled.correct, "correct_format", f"{_FILLED}corregir/"),
     route_page("compromisos", filled.withdraw, "withdraw_proof", f"{_PIECE}retirar/"),
     route_page("compromisos", filled.resubmit, "resubmit_proof", f"{_PIECE}entregar-de-nuevo/"),
 ]

@@ -7,7 +7,7 @@ from django.db import models
 from tequio.catalogue.models import Distribution
 from tequio.catalogue.vocab import MEDIA_TYPES, Shape
 from tequio.evidence.models import Piece
-from tequio.evidence.vocab import ReviewDecision
+from tequio.evidence.vocab import UNDONE, ReviewDecision
 from tequio.kit.event import Proof
 from tequio.people.models import Institution, Office, User
 from tequio.plans.models import Milestone
@@ -47,10 +47,10 @@ class Evidence(Piece):
 
 
 class Review(models.Model):
-    """What a second person said of a piece. Never changed; the words of the reason are not public."""
+    """What a second person said of a piece. Never changed; the reason is public only where it undoes the one before."""
 
     evidence = models.ForeignKey(Evidence, on_delete=models.PROTECT, related_name="reviews")
-    decision = models.CharField(max_length=8, choices=ReviewDecision.choices)
+    decision = models.CharField(max_length=8, choices=[*ReviewDecision.choices, (UNDONE, UNDONE)])
     reason = models.TextField(blank=True)
     office = models.ForeignKey(Office, on_delete=models.PROTECT, related_name="+")
     person = models.ForeignKey(User, on_delete=models.SET_NULL, null=True, related_name="+")

@@ -14,6 +14,7 @@ from tequio.tracking.policies.evidence import (
     can_review_evidence,
     can_state_copy,
     can_submit_evidence,
+    can_undo_review,
     can_view_evidence,
     can_withdraw_evidence,
 )

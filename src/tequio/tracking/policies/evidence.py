@@ -5,8 +5,9 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.queries.citing import find_cited_file
+from tequio.contributions.queries import talk_of
 from tequio.evidence.models import Piece
-from tequio.evidence.policies import can_review, can_take_again, can_take_back
+from tequio.evidence.policies import can_review, can_take_again, can_take_back, can_take_review_back
 from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -74,6 +75,22 @@ def can_review_piece(actor: Actor, piece: Piece, commitment: Commitment, *, is_s
     if not queries.is_public(commitment):
         return no(_("This commitment is not public: nothing can be reviewed in it until it is."))
     return can_review(actor, piece, place=commitment.plan.jurisdiction)
+
+
+def can_undo_review(actor: Actor, evidence: Evidence) -> Decision:
+    """Take back the review of a piece: who made it, unless another piece took its place or a question on it waits."""
+    commitment, review = evidence.milestone.commitment, next(iter(evidence.reviews.all()), None)
+    reviewer = review.office if review else None
+    allowed = can_take_review_back(actor, evidence, reviewer=reviewer, place=commitment.plan.jurisdiction)
+    if not allowed:
+        return allowed
+    if evidence.milestone.is_dropped or not queries.is_public(commitment) or not can_view_evidence(actor, evidence):
+        return no(_("This evidence can no longer be reviewed."))
+    if evidence.successors.exists():
+        return no(_("Its institution already handed in other evidence in its place: review that one."))
+    if (talk := talk_of(evidence.urn)).count > talk.answered:
+        return no(_("Somebody wrote about this evidence and waits for an answer. It has to be answered first."))
+    return YES
 
 
 def can_state_copy(actor: Actor) -> Decision:

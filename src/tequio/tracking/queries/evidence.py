@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Collection, Iterable, Mapping
+from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from itertools import pairwise
 from typing import Any
 
 from django.db.models import Q, QuerySet
@@ -20,7 +21,7 @@ from tequio.evidence.queries import (
     reviewable_pieces,
     reviewing_roles,
 )
-from tequio.evidence.vocab import EvidenceState
+from tequio.evidence.vocab import UNDONE, EvidenceState
 from tequio.files.models import Screening
 from tequio.files.queries import Use, screenings_for
 from tequio.kit import urn
@@ -66,6 +67,7 @@ class PieceRow:
     may_withdraw: bool
     review: Review | None
     screening: Screening | None = None
+    undone: Sequence[tuple[Review, Review]] = ()  # each review that was taken back, with what took it back
 
 
 @cached_in_pages
@@ -160,7 +162,8 @@ def _piece_row(one: Evidence, actor: Actor, seen: set[int], mine: set[int], foun
         is_open=one.pk in seen,
         may_review=one.pk in mine,
         may_withdraw=own and one.state == EvidenceState.SUBMITTED and is_public(one.milestone.commitment),
-        review=reviews[0] if reviews else None,
+        review=reviews[0] if reviews and reviews[0].decision != UNDONE else None,
+        undone=[pair for pair in pairwise(reversed(reviews)) if pair[1].decision == UNDONE],
         screening=found.get(one.file_id or 0),
     )
 

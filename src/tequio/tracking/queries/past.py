@@ -15,15 +15,15 @@ from datetime import date, datetime, timedelta
 from decimal import Decimal
 from typing import Any, TypeVar
 
-from django.db.models import Max, QuerySet
+from django.db.models import Exists, OuterRef, QuerySet, Subquery
 
 from tequio.contributions.models import Contribution
-from tequio.evidence.vocab import EvidenceState
+from tequio.evidence.vocab import EvidenceState, ReviewDecision
 from tequio.kit.month import Precision, last_day
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment, KeyAction, Milestone, Move
 from tequio.tracking import progress
-from tequio.tracking.models import Assessment, Evidence, Period, Standing, StatusChange
+from tequio.tracking.models import Assessment, Evidence, Period, Review, Standing, StatusChange
 from tequio.tracking.queries.answering import find_parties
 from tequio.tracking.queries.figures import CommitmentProgress, Measured, _measure_commitment, _select_actions
 from tequio.tracking.queries.proof import announced_kinds
@@ -204,9 +204,12 @@ def _recall_rows(
     changes = _read_changes(asked)
     pieces: dict[int, list[Any]] = defaultdict(list)
     handed_in = Evidence.objects.filter(milestone__in=asked, submitted_at__lte=at)
-    for piece in handed_in.annotate(reviewed_at=Max("reviews__at")).order_by("submitted_at", "pk"):
-        if piece.reviewed_at and piece.reviewed_at > at:
-            piece.state = EvidenceState.SUBMITTED
+    last = Review.objects.filter(evidence=OuterRef("pk"), at__lte=at)[:1]
+    later = Review.objects.filter(evidence=OuterRef("pk"), at__gt=at)
+    then = {"reviewed_at": Subquery(last.values("at")), "decided": Subquery(last.values("decision"))}
+    for piece in handed_in.annotate(**then, is_changed=Exists(later)).order_by("submitted_at", "pk"):
+        if piece.is_changed:
+            piece.state = piece.decided if piece.decided in ReviewDecision.values else EvidenceState.SUBMITTED
         pieces[piece.milestone_id].append(piece)
     moved = {one.milestone_id: one for one in Move.objects.filter(milestone__in=asked, at__gt=at).order_by("-number")}
     found, kinds = [], announced_kinds(asked)
@@ -240,7 +243,7 @@ def _find_day(commitment: Commitment, at: datetime) -> date:
 def _replay_changes(leaf: Milestone, changes: Iterable[Any], at: datetime) -> Standing:
     """Give a milestone, in memory, the standing that some lines of its history leave; see actions.save_standing."""
     standing = leaf.standing = Standing(milestone=leaf)
-    unclaimed = None  # what an undone claim goes back to
+    unclaimed = unfinished = None  # what an undone claim goes back to; and once an acceptance was undone
     for one in changes:
         is_claim = one.is_claim or (one.at > at and one.status == Status.FINISHED and not standing.is_finished)
         if (one.status, is_claim) != (standing.status, standing.is_claim):
@@ -254,7 +257,8 @@ def _replay_changes(leaf: Milestone, changes: Iterable[Any], at: datetime) -> St
             standing.is_confirmed, standing.note = unclaimed is not None, unclaimed.note if unclaimed else ""
             continue
         standing.is_confirmed, standing.note = True, one.note if one.cause == Cause.REPORT else standing.note
-        unclaimed = unclaimed if one.is_claim else one
+        unfinished = unfinished if one.status == Status.FINISHED else one
+        unclaimed = unfinished if one.cause == Cause.UNDOING else unclaimed if one.is_claim else one
     return standing
 
 

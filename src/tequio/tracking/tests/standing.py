@@ -65,6 +65,12 @@ def _fill_format(world: SimpleNamespace, at: datetime) -> None:
     proof = {"kind": "report", "title": "Informe", "credit": "Cultura", "url": "https://nl.example/informe"}
     world.lost_proof = formats.prove_indicator(filled=world.filled, indicator="web", **proof | {"kind": "link"}, **by)
     formats.withdraw_proof(piece=world.lost_proof, **by)
+    world.returned_proof = formats.prove_indicator(
+        filled=world.filled, indicator="web", **proof | {"kind": "other"}, **by
+    )
+    formats.review_indicator(
+        piece=world.returned_proof, decision="returned", reason="No abre.", actor=world.coordination, at=at
+    )
     world.proof = formats.prove_indicator(filled=world.filled, indicator="web", **proof, **by)
 
 

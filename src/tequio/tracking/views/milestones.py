@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import datetime
 from functools import partial
 from typing import Any
@@ -16,6 +17,7 @@ from django.views.decorators.http import require_POST
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import offer_versions
 from tequio.contributions import queries as contributions
+from tequio.evidence.policies import can_take_review_back
 from tequio.evidence.vocab import EvidenceKind
 from tequio.files import actions as files
 from tequio.files import queries as stored
@@ -34,8 +36,9 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.queries.counts import list_counted
 from tequio.tracking.views.asked import ask_to_resubmit, milestone_of, warn_of_personal_data
 from tequio.tracking.vocab import Left, Status
-from tequio.web.forms import RefusableForm, posted, showing_refusals
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
 from tequio.web.page import canonical, page
+from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
 
@@ -115,6 +118,35 @@ def review(request: Request, public_id: str, slug: str, evidence_id: str) -> Htt
             messages.success(request, _("Your review is saved, with your role and the date."))
             return redirect(found.get_absolute_url() + "#evidence")
     return _show_milestone(request, found, review_form=form, reviewed=piece)
+
+
+def undo_review(request: Request, public_id: str, slug: str, evidence_id: str) -> HttpResponse:
+    """Take back an acceptance or a return, after saying what follows."""
+    found = milestone_of(request, public_id)
+    piece = _find_piece(request, found, evidence_id)
+    review = next(iter(piece.reviews.all()), None)
+    place = request.jurisdiction
+    require(can_take_review_back(request.actor, piece, reviewer=review.office if review else None, place=place))
+    return answer_form(
+        request,
+        WithdrawalForm(posted(request)),
+        partial(actions.undo_review, evidence=piece),
+        title=_("Undo the review of “%(title)s”?") % {"title": piece.title},
+        lede=_("It waits for its review again. Everybody will see what had been decided, and your reason."),
+        warnings=[Link(one, "") for one in _foretell_undoing(piece)],
+        obstacle=policies.can_undo_review(request.actor, piece).reason,
+        button=_("Undo this review"),
+        back=Link(str(found), piece.get_absolute_url()),
+        done=_("The review was undone. Now you can accept or return the evidence."),
+    )
+
+
+def _foretell_undoing(piece: Evidence) -> Iterator[str]:
+    if not piece.is_accepted:
+        yield _("If a report of “finished” fell with its return, its institution has to report it again.")
+        return
+    yield _("It is not public until it is accepted again, nor is what was said about it.")
+    yield _("If its milestone needs it to be verified, it goes back to “under review”. Closed periods do not change.")
 
 
 def withdraw(request: Request, public_id: str, slug: str, evidence_id: str) -> HttpResponse:

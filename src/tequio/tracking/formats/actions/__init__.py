@@ -1,11 +1,13 @@
 """Every change of an indicator format, by noun."""
 
 from tequio.tracking.formats.actions.filled import (
+    correct_format,
     prove_indicator,
     resubmit_proof,
     review_indicator,
     state_indicator_copy,
     submit_format,
+    undo_indicator_review,
     withdraw_proof,
 )
 from tequio.tracking.formats.actions.formats import (

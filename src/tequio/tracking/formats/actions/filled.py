@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date, datetime
 from typing import Any
 
@@ -14,18 +15,22 @@ from tequio.evidence.vocab import EvidenceState
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit.actor import Actor
+from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
 from tequio.questionnaires import actions as questionnaires
 from tequio.record.actions import record
 from tequio.tracking.actions._telling import officer
 from tequio.tracking.formats import policies
 from tequio.tracking.formats.events import (
+    FormatCorrected,
     FormatEvidenceCopied,
     FormatEvidenceReviewed,
     FormatEvidenceSubmitted,
     FormatEvidenceWithdrawn,
     FormatFilled,
+    FormatReviewUndone,
 )
 from tequio.tracking.formats.models import FilledFormat, FormatEvidence
 from tequio.tracking.policies import can_state_copy
@@ -43,6 +48,22 @@ def submit_format(*, filled: FilledFormat, actor: Actor, at: datetime) -> Filled
     filled.response = questionnaires.submit_response(response=filled.response, actor=actor, at=at)
     fact = FormatFilled(**_event_fields(filled), institution=filled.institution.urn, text=filled.response.sha256)
     record(fact, actor=actor, at=at)
+    return filled
+
+
+@examine_first
+@transaction.atomic
+def correct_format(
+    *, filled: FilledFormat, given: Mapping[str, questionnaires.Given], reason: str, actor: Actor, at: datetime
+) -> FilledFormat:
+    """Change answers of a format that was sent, with a public reason; its page leads to what it said before."""
+    filled = _lock_filled_format(filled)
+    require(policies.can_correct_format(actor, filled))
+    before, why = filled.response, take_reason(reason)
+    filled.response = questionnaires.correct_response(response=before, given=given, actor=actor, at=at)
+    _note_correction(filled, before.submitted_at, at, was="sent", reason=why, response=before.public_id)
+    said = {"text": filled.response.sha256, "was": before.sha256, "why": hash_text(why)}
+    record(FormatCorrected(**_event_fields(filled), institution=filled.institution.urn, **said), actor=actor, at=at)
     return filled
 
 
@@ -110,6 +131,19 @@ def review_indicator(
 
 
 @transaction.atomic
+def undo_indicator_review(*, piece: FormatEvidence, reason: str, actor: Actor, at: datetime) -> None:
+    """Take back the acceptance or return of evidence of an indicator, with a public reason: it waits again."""
+    piece = _lock_proof(piece)
+    require(policies.can_undo_indicator_review(actor, piece))
+    was, why = piece.state, take_reason(reason)
+    _note_correction(piece.filled, piece.reviewed_at, at, was=was, reason=why, indicator=piece.indicator)
+    piece.state, piece.reviewer, piece.reviewed_at, piece.reason = EvidenceState.SUBMITTED, None, None, ""
+    piece.save()
+    fact = FormatReviewUndone(**_piece_event_fields(piece, actor), was=was, why=hash_text(why), evidence=piece.proofs)
+    record(fact, actor=actor, at=at)
+
+
+@transaction.atomic
 def withdraw_proof(*, piece: FormatEvidence, actor: Actor, at: datetime) -> None:
     """Take back evidence of an indicator that nobody has reviewed yet."""
     piece = _lock_proof(piece)
@@ -143,6 +177,13 @@ def state_indicator_copy(*, piece: FormatEvidence, actor: Actor, at: datetime) -
         return
     about = _event_fields(filled) | {"indicator": piece.indicator, "piece": piece.urn}
     record(FormatEvidenceCopied(**about, evidence=piece.proofs), actor=actor, at=at)
+
+
+def _note_correction(filled: FilledFormat, first: datetime | None, at: datetime, **said: str) -> None:
+    place = filled.commitment.plan.jurisdiction
+    days = {"first": place.day_of(first or at).isoformat(), "on": place.day_of(at).isoformat()}
+    filled.corrections = [*filled.corrections, days | said]
+    filled.save(update_fields=["response", "corrections"])
 
 
 def _lock_proof(piece: FormatEvidence) -> FormatEvidence:

@@ -30,12 +30,13 @@ from tequio.tracking.forms import ReviewForm
 from tequio.tracking.queries.counts import list_counted
 from tequio.tracking.views.asked import ask_to_resubmit, commitment_of, warn_of_personal_data
 from tequio.tracking.views.downloads import hand_over_records
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted, reason_field
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
 XLSX = "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet"
+_WHY = "correction.reason"  # no question has such a code
 
 
 def filled_formats(request: Request, public_id: str, slug: str) -> HttpResponse:
@@ -63,6 +64,23 @@ def fill(request: Request, public_id: str, slug: str, filled_id: str) -> HttpRes
         return redirect(found if "send" in request.POST else request.path)
     counted = list_counted(found.commitment, found.period)
     return page(request, "tracking/fill_format.html", filled=found, form=form, counted=counted)
+
+
+@login_required
+def correct(request: Request, public_id: str, slug: str, filled_id: str) -> HttpResponse:
+    """Correct the answers of a format that was sent, all at once and with the reason."""
+    found = filled_of(request, public_id, filled_id)
+    require(policies.can_correct_format(request.actor, found))
+    sent, said = (posted(request), request.FILES or None), found.response
+    form = AnswerForm(*sent, sections=asked.sections_of(said.version), response=said, answers=asked.answers_of(said))
+    form.fields[_WHY] = reason_field()
+    if form.is_valid():
+        with form.showing_refusals():
+            told = {"given": form.valid_answers(), "reason": form.cleaned_data[_WHY]}
+            actions.correct_format(filled=found, **told, actor=request.actor, at=clock.now())
+            messages.success(request, _("The correction is public, with your reason."))
+            return redirect(found)
+    return page(request, "tracking/fill_format.html", filled=found, form=form, why=form[_WHY])
 
 
 def save_answers(request: Request, found: FilledFormat, form: AnswerForm) -> str:
@@ -112,6 +130,24 @@ def review(request: Request, public_id: str, slug: str, filled_id: str, piece_id
             messages.success(request, _("Your review is saved, with your role and the date."))
             return redirect(f"{found.get_absolute_url()}#p-{piece.public_id}")
     return _show_filled_format(request, found, reviewed=(piece.pk, form))
+
+
+@login_required
+def undo_review(request: Request, public_id: str, slug: str, filled_id: str, piece_id: str) -> HttpResponse:
+    """Take back the acceptance or return of evidence of an indicator, with the reason."""
+    found = filled_of(request, public_id, filled_id)
+    piece = get_object_or_404(found.evidence, public_id=piece_id)
+    require(policies.can_undo_indicator_review(request.actor, piece))
+    return answer_form(
+        request,
+        WithdrawalForm(posted(request)),
+        partial(actions.undo_indicator_review, piece=piece),
+        title=_("Undo the review of “%(title)s”?") % {"title": piece.title},
+        lede=_("It waits for its review again. Everybody will see what had been decided, and your reason."),
+        button=_("Undo this review"),
+        back=Link(found.label, piece.get_absolute_url()),
+        done=_("The review was undone. Now you can accept or return the evidence."),
+    )
 
 
 @login_required
@@ -230,10 +266,17 @@ def _show_filled_format(
     )
 
 
+def _is_reviewer(request: Request, piece: FormatEvidence, found: FilledFormat) -> bool:
+    piece.filled = found
+    return bool(policies.can_undo_indicator_review(request.actor, piece))
+
+
 def _offer_ways(request: Request, found: FilledFormat, pieces: Sequence[FormatEvidence]) -> dict[str, Any]:
     return {
         "judges": queries.reviewers_of_format(found, request.actor, clock.now()),
         "may_fill": policies.can_fill_format(request.actor, found),
+        "may_correct": policies.can_correct_format(request.actor, found),
+        "to_undo": [one for one in pieces if _is_reviewer(request, one, found)],
         "to_withdraw": [one for one in pieces if policies.can_withdraw_proof(request.actor, one)],
         "to_resubmit": [one for one in pieces if policies.can_resubmit_proof(request.actor, one)],
     }
