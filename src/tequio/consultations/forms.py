@@ -104,12 +104,6 @@ class CallForm(RefusableForm):
         return {"values": values} | {name: values[name] for name in ("revision", "reason") if name in values}
 
 
-class ReasonForm(RefusableForm):
-    """Why something public changes."""
-
-    reason = reason_field()
-
-
 class ExtensionForm(RefusableForm):
     """Until when a call goes on, and why."""
 

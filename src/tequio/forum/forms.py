@@ -30,7 +30,7 @@ from tequio.people.vocab import Sector, Sex
 from tequio.plans.models import Commitment
 from tequio.plans.vocab import State as Publicity
 from tequio.web.fields import DayInput, NumberField
-from tequio.web.forms import RefusableForm, reason_field
+from tequio.web.forms import RefusableForm, WithdrawalForm, reason_field
 
 _PUBLIC = _("Optional. It is published.")
 
@@ -277,20 +277,14 @@ class NominationForm(HolderForm):
         self.order_fields(["letter"])
 
 
-class WhyForm(RefusableForm):
-    """The reason of a change."""
-
-    reason = reason_field()
-
-
-class EndForm(WhyForm):
+class EndForm(WithdrawalForm):
     """When something ended, and why."""
 
     field_order = ["on"]
     on = _ask_day(_("On what day"), _("Empty: today."))
 
 
-class RenewalForm(WhyForm):
+class RenewalForm(WithdrawalForm):
     """Until when a term is renewed, and why."""
 
     field_order = ["until"]

@@ -110,14 +110,6 @@ class GatheringForm(RefusableForm):
         return {"values": values} | {name: values[name] for name in ("revision", "reason") if name in values}
 
 
-class ReasonForm(RefusableForm):
-    """Why something public changes."""
-
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["reason"] = reason_field()
-
-
 class ReportForm(RefusableForm):
     """What happened, as a whole."""
 

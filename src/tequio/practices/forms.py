@@ -190,9 +190,3 @@ class ExtensionForm(RefusableForm):
             "results_by": said["results_by"],
             "reason": said["reason"],
         }
-
-
-class CancelForm(RefusableForm):
-    """Why a call ends without results."""
-
-    reason = reason_field()

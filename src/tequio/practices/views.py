@@ -19,7 +19,7 @@ from tequio.practices.lists import CALLS
 from tequio.practices.models import Call
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import posted
+from tequio.web.forms import WithdrawalForm, posted
 from tequio.web.page import canonical, page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
@@ -117,7 +117,7 @@ def cancel_call(request: Request, public_id: str) -> HttpResponse:
     call = queries.find_signed_call(request, public_id)
     require(policies.can_cancel_call(request.actor, call, now()))
     title, lede = _("Cancel the call for practices"), _("This cannot be undone. Whoever applied is told by mail.")
-    form, cancel = forms.CancelForm(posted(request)), partial(actions.cancel_call, call=call)
+    form, cancel = WithdrawalForm(posted(request)), partial(actions.cancel_call, call=call)
     told = _warn_of_mails(call, _("Nobody can apply or be recognised in it any more."))
     return answer_form(
         request, form, cancel, title=title, lede=lede, warnings=told, button=title, is_danger=True, back=call.edit_link

@@ -257,6 +257,6 @@ class PublishableForm(RefusableForm):
 
 
 class WithdrawalForm(RefusableForm):
-    """Why something leaves its list."""
+    """Why something public is withdrawn, or changes."""
 
     reason = reason_field()

@@ -167,12 +167,6 @@ class DatasetForm(RefusableForm):
         return {"values": values, "institution": self.own or said["institution"], **more}
 
 
-class ReasonForm(RefusableForm):
-    """Why something public is taken back."""
-
-    reason = reason_field()
-
-
 class RulesForm(RefusableForm):
     """What a place decides about its catalogue."""
 

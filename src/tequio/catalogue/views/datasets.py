@@ -16,7 +16,7 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue import actions
-from tequio.catalogue.forms.datasets import DatasetForm, ReasonForm, RulesForm
+from tequio.catalogue.forms.datasets import DatasetForm, RulesForm
 from tequio.catalogue.models import Dataset, Series
 from tequio.catalogue.policies import datasets as policies
 from tequio.catalogue.queries import texts
@@ -29,7 +29,7 @@ from tequio.people.models import Institution
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, Request
 from tequio.web.downloads import answer_file
-from tequio.web.forms import posted
+from tequio.web.forms import WithdrawalForm, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
@@ -161,5 +161,5 @@ def _show_form(request: Request, form: DatasetForm, *, title: str, dataset: Data
 
 
 def _ask_reason(request: Request, action: Callable[..., Any], dataset: Dataset, **told: Any) -> HttpResponse:
-    form, back = ReasonForm(posted(request)), link_thing(dataset)
+    form, back = WithdrawalForm(posted(request)), link_thing(dataset)
     return answer_form(request, form, action, lede=dataset, button=told["title"], is_danger=True, back=back, **told)

@@ -18,7 +18,7 @@ from tequio.kit.days import write_day
 from tequio.kit.part import keep_used
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.web.forms import posted, question_long_period
+from tequio.web.forms import WithdrawalForm, posted, question_long_period
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages, link_to
 from tequio.web.ways import Link
@@ -88,7 +88,7 @@ def close_call(request: Request, public_id: str) -> HttpResponse:
     title = _("Close it early")
     return answer_form(
         request,
-        forms.ReasonForm(posted(request)),
+        WithdrawalForm(posted(request)),
         partial(actions.close_consultation, consultation=call),
         title=title,
         lede=_("If you close it, nobody can take part from now on. Otherwise it closes by itself after its last day."),

@@ -226,12 +226,6 @@ class CorrectionForm(RefusableForm):
         return self.cleaned_data | {"scans": [self.scans[one] for one in self.cleaned_data.get("scans", ())]}
 
 
-class WhyForm(RefusableForm):
-    """Why a line stays unsigned, or a document is voided."""
-
-    reason = reason_field()
-
-
 class CheckForm(RefusableForm):
     """A file that somebody holds."""
 

@@ -26,7 +26,7 @@ from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted
 from tequio.web.page import keep_private, page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
@@ -121,7 +121,7 @@ def note_unsigned(request: Request, public_id: str, number: str) -> HttpResponse
     title = _("Decline to sign") if queries.holds_line(request.actor, line) else _("Note that they did not sign")
     return answer_form(
         request,
-        forms.WhyForm(posted(request)),
+        WithdrawalForm(posted(request)),
         partial(actions.note_unsigned, signatory=line),
         title=title,
         lede=_("%(line)s. Once no line is pending, the sheet is closed.") % {"line": line},
@@ -213,7 +213,7 @@ def void_instrument(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_void_instrument(request.actor, instrument))
     return answer_form(
         request,
-        forms.WhyForm(posted(request)),
+        WithdrawalForm(posted(request)),
         partial(actions.void_instrument, instrument=instrument),
         title=_("Void the document"),
         lede=_("Its signatures will no longer be valid: a corrected document must be signed again."),

@@ -26,7 +26,7 @@ from tequio.kit.part import keep_used
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
@@ -151,7 +151,7 @@ def withdraw_nomination(request: Request, public_id: str) -> HttpResponse:
     """Withdraw a nomination that waits."""
     holder = queries.find_holder(request, public_id)
     require(policies.can_name_substitute(request.actor, holder.seat, now()))
-    form = forms.WhyForm(posted(request))
+    form = WithdrawalForm(posted(request))
     return _answer_holder(request, holder, form, actions.withdraw_nomination, _("Withdraw the nomination"))
 
 

@@ -23,7 +23,7 @@ from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import posted, showing_refusals
+from tequio.web.forms import WithdrawalForm, posted, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
@@ -170,7 +170,7 @@ def cancel(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_cancel_gathering(request.actor, found))
     return answer_form(
         request,
-        forms.ReasonForm(posted(request)),
+        WithdrawalForm(posted(request)),
         partial(actions.cancel_gathering, gathering=found),
         title=_("Cancel “%(title)s”") % {"title": found.title},
         lede=_("Its page stays, with the reason."),
@@ -190,7 +190,7 @@ def restore(request: Request, public_id: str) -> HttpResponse:
     is_past = _("Its date has passed, so nobody is told until you give it a new one.")
     return answer_form(
         request,
-        forms.ReasonForm(posted(request)),
+        WithdrawalForm(posted(request)),
         partial(actions.restore_gathering, gathering=found),
         title=_("Take back the cancellation"),
         lede=_("The event is announced again, with its date and its list. Its page will say that it was cancelled."),

@@ -56,12 +56,6 @@ class PeriodForm(RefusableForm):
         return {"values": values} | {name: values[name] for name in ("revision", "reason") if name in values}
 
 
-class PublicReasonForm(RefusableForm):
-    """Why a period is cancelled, or a sign-off withdrawn."""
-
-    reason = reason_field()
-
-
 class SignOffForm(RefusableForm):
     """Why something may go out."""
 

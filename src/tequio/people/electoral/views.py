@@ -21,7 +21,7 @@ from tequio.people.electoral.models import ElectoralPeriod, HeldItem
 from tequio.people.electoral.vocab import NO_SIGNER, PUBLIC_CLEARANCES, Clearance
 from tequio.people.queries import Request
 from tequio.record import queries as record
-from tequio.web.forms import posted
+from tequio.web.forms import WithdrawalForm, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.lists import download_list, show_list
@@ -30,7 +30,7 @@ from tequio.web.ways import Link
 _DECISIONS: Mapping[str, Any] = {
     "dar": (actions.sign_off, forms.SignOffForm, _("Give the sign-off")),
     "negar": (actions.refuse_sign_off, forms.RefusalForm, _("Refuse the sign-off")),
-    "retirar": (actions.withdraw_sign_off, forms.PublicReasonForm, _("Withdraw the sign-off")),
+    "retirar": (actions.withdraw_sign_off, WithdrawalForm, _("Withdraw the sign-off")),
 }
 
 
@@ -82,7 +82,7 @@ def cancel_period(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_change_period(request.actor, period))
     return answer_form(
         request,
-        forms.PublicReasonForm(posted(request)),
+        WithdrawalForm(posted(request)),
         partial(actions.cancel_period, period=period),
         title=title,
         lede=_("The emails that it held back are sent at once. Its page stays, with your reason."),

@@ -7,19 +7,13 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.practices.vocab import LONGEST_LINE
 from tequio.web.fields import DayInput
-from tequio.web.forms import RefusableForm, reason_field
+from tequio.web.forms import RefusableForm
 
 
 class FreezingForm(RefusableForm):
     """Where the act is issued."""
 
     city = forms.CharField(label=_("City in which the ruling is issued"), max_length=LONGEST_LINE)
-
-
-class FewSignaturesForm(RefusableForm):
-    """Why an act is published that half or more did not sign."""
-
-    reason = reason_field()
 
 
 class CeremonyForm(RefusableForm):

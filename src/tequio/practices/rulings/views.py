@@ -31,7 +31,7 @@ from tequio.practices.rulings.models import Ruling
 from tequio.record import queries as record
 from tequio.web import rate
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted
 from tequio.web.page import keep_private, page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link, name_download
@@ -204,7 +204,7 @@ def _ask_of_missing(request: Request, ruling: Ruling, act: Instrument) -> tuple[
     said = _(
         "It lacks a majority of signatures. Its page will say, with your reason, that these did not sign: %(seats)s."
     )
-    return forms.FewSignaturesForm(posted(request)), [Link(said % {"seats": ", ".join(map(str, seats))}, "")]
+    return WithdrawalForm(posted(request)), [Link(said % {"seats": ", ".join(map(str, seats))}, "")]
 
 
 @login_required
