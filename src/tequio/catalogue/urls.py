@@ -35,6 +35,7 @@ urlpatterns: list[URLPattern] = [
     route_dataset(datasets.change_dataset, "change", "corregir/"),
     route_dataset(datasets.delete_dataset, "delete", "eliminar/"),
     route_dataset(datasets.withdraw_dataset, "withdraw", "retirar/"),
+    route_dataset(datasets.restore_dataset, "restore", "restablecer/"),
     route_version(datasets.withdraw_version, "withdraw_version", "retirar/"),
     *reading.urlpatterns,
     *finding.urlpatterns,

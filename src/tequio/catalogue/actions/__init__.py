@@ -5,6 +5,7 @@ from tequio.catalogue.actions.datasets import (
     delete_dataset,
     draft_dataset,
     pass_on_dataset,
+    restore_dataset,
     set_catalogue_rules,
     withdraw_dataset,
 )

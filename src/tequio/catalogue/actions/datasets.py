@@ -6,7 +6,9 @@ from collections.abc import Mapping
 from datetime import datetime
 from typing import Any
 
+from django.conf import settings
 from django.db import transaction
+from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.actions.shelving import delete_with_files, lock_dataset, settle_current
@@ -141,6 +143,24 @@ def withdraw_dataset(*, dataset: Dataset, reason: str, actor: Actor, at: datetim
     dataset.revision += 1
     dataset.save()
     fact = events.DatasetWithdrawn(tenant=dataset.jurisdiction.urn, subject=dataset.urn, why=hash_text(dataset.reason))
+    record(fact, actor=actor, at=at)
+    return dataset
+
+
+@transaction.atomic
+def restore_dataset(*, dataset: Dataset, reason: str, actor: Actor, at: datetime) -> Dataset:
+    """Put a withdrawn dataset back as it was, due when it was. Its page says why it left, and why it is back."""
+    dataset = lock_dataset(dataset.pk)
+    require(policies.can_restore_dataset(actor, dataset))
+    people.list_institution(institution=dataset.institution.current, actor=actor, at=at)
+    told = {"before": dataset.reason, "why": take_reason(reason)}
+    with translation.override(settings.LANGUAGE_CODE):
+        dataset.reason = _("It had been withdrawn (“%(before)s”) and was published again: %(why)s") % told
+    dataset.state = State.PUBLISHED
+    dataset.revision += 1
+    settle_current(dataset)
+    about: dict[str, Any] = {"tenant": dataset.jurisdiction.urn, "subject": dataset.urn, "due_on": dataset.due_on}
+    fact = events.DatasetRestored(**about, text=write_description(dataset)[1], why=hash_text(dataset.reason))
     record(fact, actor=actor, at=at)
     return dataset
 

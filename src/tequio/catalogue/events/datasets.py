@@ -59,6 +59,19 @@ class DatasetWithdrawn(Fact):
     why: str
 
 
+class DatasetRestored(Fact):
+    """A dataset that was withdrawn is in the catalogue again; `why` is the SHA-256 of what its page says of that."""
+
+    name = "catalogue.dataset-restored"
+    topic = Topic.EVIDENCE
+    sentence = _("%(actor)s put a withdrawn dataset back in the catalogue.")
+    shown = (Shown("datasets", is_listed=True, says={"due_on": "due_on"}, cites={"reason": "why"}, text=DESCRIPTION),)
+
+    text: str
+    why: str
+    due_on: date | None
+
+
 class CatalogueRulesSet(Trace):
     """A place decided how large the files of its datasets may be."""
 

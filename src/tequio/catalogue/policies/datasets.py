@@ -27,7 +27,7 @@ def can_change_dataset(actor: Actor, dataset: Dataset) -> Decision:
     """Describe it and bring new versions, unless it was withdrawn."""
     allowed = can_open_data(actor, dataset.institution)
     if allowed and dataset.state == State.WITHDRAWN:
-        return no(_("This dataset was withdrawn: describe another one."))
+        return no(_("This dataset was withdrawn: publish it again first."))
     return allowed
 
 
@@ -73,6 +73,15 @@ def can_withdraw_dataset(actor: Actor, dataset: Dataset) -> Decision:
     """Take it from the catalogue."""
     if dataset.state != State.PUBLISHED:
         return no(_("Only a dataset that is in the catalogue can be withdrawn."))
+    return can_open_data(actor, dataset.institution)
+
+
+def can_restore_dataset(actor: Actor, dataset: Dataset) -> Decision:
+    """Put it back in the catalogue, unless its institution has ended: nobody would answer for it."""
+    if dataset.state != State.WITHDRAWN:
+        return no(_("This dataset is not withdrawn."))
+    if dataset.institution.current.ended_on:
+        return no(_("Its institution no longer exists: its successor can describe it anew."))
     return can_open_data(actor, dataset.institution)
 
 

@@ -10,7 +10,7 @@ from typing import Any
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from tequio.catalogue.events.datasets import DatasetCorrected, DatasetPassedOn, DatasetWithdrawn
+from tequio.catalogue.events.datasets import DatasetCorrected, DatasetPassedOn, DatasetRestored, DatasetWithdrawn
 from tequio.catalogue.events.versions import ColumnsCorrected, VersionErased, VersionPublished, VersionWithdrawn
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.datasets import datasets
@@ -25,7 +25,15 @@ _STANDINGS = {
     VersionWithdrawn.name: Standing.WITHDRAWN,
     VersionErased.name: Standing.ERASED,
 }
-_LATER = (DatasetCorrected, DatasetPassedOn, DatasetWithdrawn, ColumnsCorrected, VersionWithdrawn, VersionErased)
+_LATER = (
+    DatasetCorrected,
+    DatasetPassedOn,
+    DatasetRestored,
+    DatasetWithdrawn,
+    ColumnsCorrected,
+    VersionWithdrawn,
+    VersionErased,
+)
 _PARTS = {
     "text": _("its description, its licence or how often it is updated"),
     "state": _("whether it is published"),
@@ -85,6 +93,8 @@ def _fold_facts(facts: Iterable[Any], version: str) -> dict[str, Any]:
             said |= {"state": State.PUBLISHED, "current": data.get("number")}
         elif fact.type == DatasetWithdrawn.name:
             said |= {"state": State.WITHDRAWN, "due_on": None}
+        elif fact.type == DatasetRestored.name:
+            said["state"] = State.PUBLISHED
         if "version" not in data:
             said["why"] = data.get("why")
         elif data["version"] == version:

@@ -87,12 +87,29 @@ def withdraw_dataset(request: Request, public_id: str) -> HttpResponse:
     """Take a dataset from the catalogue."""
     dataset = find_dataset(request, public_id)
     require(policies.can_withdraw_dataset(request.actor, dataset))
-    warnings = [Link(_("It leaves the catalogue for good, and none of its versions can be downloaded any more."), "")]
+    warnings = [Link(_("It leaves the catalogue, and no version can be downloaded until you publish it again."), "")]
     if dataset.current:
         erase = reverse("catalogue:erase_version", args=dataset.current.address)
         warnings.append(Link(_("Its files stay on the server. If they hold personal data, erase them instead."), erase))
     action, done = partial(actions.withdraw_dataset, dataset=dataset), _("It was withdrawn, and its page says why.")
     return _ask_reason(request, action, dataset, title=_("Withdraw the dataset"), warnings=warnings, done=done)
+
+
+@login_required
+def restore_dataset(request: Request, public_id: str) -> HttpResponse:
+    """Put a withdrawn dataset back in the catalogue."""
+    dataset = find_dataset(request, public_id)
+    require(policies.can_restore_dataset(request.actor, dataset))
+    return answer_form(
+        request,
+        ReasonForm(posted(request)),
+        partial(actions.restore_dataset, dataset=dataset),
+        title=_("Publish “%(name)s” again?") % {"name": dataset},
+        lede=_("It returns as it was. The public record keeps that it was withdrawn."),
+        button=_("Publish again"),
+        back=link_thing(dataset),
+        done=_("Everybody can read it now."),
+    )
 
 
 @login_required

@@ -23,6 +23,7 @@ from tequio.record import queries as record
 _CHANGES = (
     datasets.DatasetCorrected.name,
     datasets.DatasetPassedOn.name,
+    datasets.DatasetRestored.name,
     datasets.DatasetWithdrawn.name,
     versions.VersionPublished.name,
     versions.ColumnsCorrected.name,

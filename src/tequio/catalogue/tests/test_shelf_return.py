@@ -1,0 +1,39 @@
+"""A dataset that was withdrawn by mistake comes back."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+from django.urls import reverse
+
+from tequio.catalogue import actions
+from tequio.catalogue.models import Dataset
+from tequio.catalogue.queries.signed import hold_against_record
+from tequio.catalogue.tests import worlds, worlds_shelf
+from tests.refusals import denied
+
+
+@pytest.mark.slow
+@pytest.mark.django_db
+def test_it_returns_as_it_was_and_says_that_it_was_gone(settings: Any, tmp_path: Any, at: Any, client: Any) -> None:
+    nl = worlds_shelf.keep_apart(settings, tmp_path, at)
+    dataset = worlds.published(nl, at, worlds_shelf.rows("Cine"), frequency="monthly")
+    url, rows = reverse("catalogue:restore", args=["nl", dataset.public_id]), dataset.versions.get().get_absolute_url()
+    with denied("not withdrawn"):
+        actions.restore_dataset(dataset=dataset, reason="Nada.", **nl.by)
+    actions.withdraw_dataset(dataset=dataset, reason="Se repite.", **nl.by)
+    assert url in nl.browser.get(dataset.get_absolute_url()).text
+    assert url not in client.get(dataset.get_absolute_url()).text
+    assert client.get(f"{rows}datos.csv").status_code == 410
+
+    nl.browser.post(url, {"reason": "Era el otro."})
+
+    back = Dataset.objects.get()
+    assert (back.state, back.due_on, hold_against_record(back, back.current).unlike) == (
+        "published",
+        dataset.due_on,
+        [],
+    )
+    assert "Estuvo retirado («Se repite.») y se volvió a publicar: Era el otro." in client.get(rows).text
+    assert client.get(f"{rows}datos.csv").status_code == 200
