@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.diagnostics.vocab import BRIEFS
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn
-from tequio.kit.shown import Shown, Text, just, tenant
+from tequio.kit.shown import UNSAID, Shown, Text, just, tenant
 from tequio.kit.topic import Topic
 
 _ASKED = ("title", "scope", "starts_on", "ends_on", "closes_on", "caveat", "state", "areas")
@@ -104,6 +104,18 @@ class DiagnosisCorrected(Fact):
     topic = Topic.ASSESSMENTS
     sentence = _("%(actor)s corrected a diagnosis.")
     shown = (Shown("diagnoses", cites={"reason": "why"}, text=_TEXT),)
+
+    text: str
+    why: str
+
+
+class DiagnosisReopened(Fact):
+    """A diagnosis that was published asks again, and what it found waits; `why` cites what its page says of that."""
+
+    name = "diagnostics.diagnosis-reopened"
+    topic = Topic.ASSESSMENTS
+    sentence = _("%(actor)s reopened a published diagnosis, to take more answers.")
+    shown = (Shown("diagnoses", says={"asked": UNSAID, "answered": UNSAID}, cites={"reason": "why"}, text=_TEXT),)
 
     text: str
     why: str

@@ -177,6 +177,13 @@ class RemovalForm(RefusableForm):
             self.fields["reason"] = reason_field()
 
 
+class ReopeningForm(RefusableForm):
+    """Until when a published diagnosis asks again, and why."""
+
+    closes_on = _day_field(_("Last day to answer"))
+    reason = reason_field()
+
+
 class RecipientsForm(RefusableForm):
     """Institutions to ask."""
 

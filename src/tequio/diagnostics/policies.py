@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics import queries
@@ -32,6 +33,12 @@ def can_keep_diagnoses(actor: Actor, jurisdiction: Jurisdiction | int) -> Decisi
 def can_change_diagnosis(actor: Actor, diagnosis: Diagnosis) -> Decision:
     """Write and correct its parts, unless it was withdrawn."""
     return no(_IS_GONE) if diagnosis.is_withdrawn else can_keep_diagnoses(actor, diagnosis.jurisdiction_id)
+
+
+def can_reopen_diagnosis(actor: Actor, diagnosis: Diagnosis) -> Decision:
+    """Let it ask again, once it is published."""
+    allowed = can_change_diagnosis(actor, diagnosis)
+    return no(_("The diagnosis is not published yet.")) if allowed and not diagnosis.is_published else allowed
 
 
 def can_change_areas(actor: Actor, diagnosis: Diagnosis) -> Decision:
@@ -111,6 +118,14 @@ def find_publishing_obstacle(diagnosis: Diagnosis) -> str:
         return str(_("No institution has answered yet."))
     if any(one.name is None for one in queries.list_wordings(diagnosis)):
         return str(_("Some topics have not been read yet: group them first."))
+    return ""
+
+
+def find_reopening_obstacle(diagnosis: Diagnosis) -> str:
+    """Say why a diagnosis could not be counted again, or nothing."""
+    is_lost = Q(response=None) | Q(response__erased_at__isnull=False)
+    if Recipient.objects.filter(is_lost, area__diagnosis=diagnosis, answered_on__isnull=False).exists():
+        return str(_("Answers were erased since: its figures could not be counted again."))
     return ""
 
 

@@ -35,6 +35,7 @@ urlpatterns = [
     re_path(rf"{_ONE}/retirar/$", reading.PAGES.withdraw, name="withdraw"),
     re_path(rf"{_ONE}/abrir/$", writing.open_diagnosis, name="open"),
     re_path(rf"{_ONE}/publicar/$", writing.publish_diagnosis, name="publish"),
+    re_path(rf"{_ONE}/reabrir/$", writing.reopen_diagnosis, name="reopen"),
     re_path(rf"{_ONE}/temas/$", writing.name_topics, name="topics"),
     re_path(rf"{_ONE}/(?P<kind>jurisdicciones|notas|recomendaciones)/nueva/$", writing.add_part, name="add_part"),
     re_path(

@@ -16,4 +16,5 @@ from tequio.diagnostics.actions.diagnoses import (
     change_diagnosis,
     draft_diagnosis,
     publish_diagnosis,
+    reopen_diagnosis,
 )

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterator, Mapping
-from datetime import datetime
+from datetime import date, datetime
 from pathlib import Path
 from typing import Any
 
 from django.conf import settings
 from django.db import transaction
 from django.db.models import QuerySet
+from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
@@ -20,8 +21,10 @@ from tequio.diagnostics.models import Diagnosis, Recipient
 from tequio.diagnostics.vocab import REASON_KINDS, TOPIC_KINDS, DiagnosisState
 from tequio.jobs.actions import queue_letter
 from tequio.kit.actor import Actor
+from tequio.kit.canonical import hash_text
 from tequio.kit.locking import reload_row
 from tequio.kit.policy import Decision, Refused, require
+from tequio.kit.reason import take_reason
 from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
 from tequio.questionnaires import actions as questionnaires
@@ -183,6 +186,34 @@ def publish_diagnosis(*, diagnosis: Diagnosis, actor: Actor, at: datetime) -> Di
     counts: dict[str, Any] = {"asked": progress.asked, "answered": progress.answered}
     fact = events.DiagnosisPublished(**_name_subject(diagnosis), **counts, text=queries.write_text(diagnosis)[1])
     record(fact, actor=actor, at=at)
+    return diagnosis
+
+
+@transaction.atomic
+def reopen_diagnosis(*, diagnosis: Diagnosis, closes_on: date, reason: str, actor: Actor, at: datetime) -> Diagnosis:
+    """Let a diagnosis that was published too early ask again until a day; its links open as before.
+
+    What it found is private until it is published anew. Its page says with how many answers it had been.
+    """
+    diagnosis = _lock_diagnosis(diagnosis.pk)
+    require(policies.can_reopen_diagnosis(actor, diagnosis))
+    if obstacle := policies.find_reopening_obstacle(diagnosis):
+        raise Refused(None, obstacle)
+    if closes_on < diagnosis.jurisdiction.day_of(at):
+        raise Refused("closes_on", _("That day has passed: nobody could answer."))
+    progress = queries.count_progress(reload_row(queries.diagnoses(), diagnosis.pk))
+    told = {"answered": progress.answered, "asked": progress.asked, "why": take_reason(reason)}
+    with translation.override(settings.LANGUAGE_CODE):
+        said = _("It had been published with the answers of %(answered)s of %(asked)s, and was reopened: %(why)s")
+        diagnosis.reason = said % told
+    diagnosis.figures, diagnosis.state, diagnosis.closes_on = [], DiagnosisState.ASKING, closes_on
+    diagnosis.revision += 1
+    diagnosis.save()
+    if diagnosis.questionnaire.state == State.CLOSED:
+        form = questionnaires.reopen_questionnaire(questionnaire=diagnosis.questionnaire, actor=actor, at=at)
+        diagnosis.questionnaire = form
+    text, why = queries.write_text(diagnosis)[1], hash_text(diagnosis.reason)
+    record(events.DiagnosisReopened(**_name_subject(diagnosis), text=text, why=why), actor=actor, at=at)
     return diagnosis
 
 

@@ -124,3 +124,29 @@ def test_takes_its_recommendations_and_topics_along_and_hides_nothing(
     assert [url for url in lists if diagnosis.public_id in read(url)] == lists
     assert not Diagnosis.objects.get().questionnaire.is_open
     assert "un diagnóstico que se retiró" not in read(need.get_absolute_url(), browser)
+
+
+def test_one_that_was_published_too_early_asks_again_and_says_so(
+    world: SimpleNamespace, browser: Client, at: datetime
+) -> None:
+    area = worlds.asking(world, at)
+    first, second, *_others = area.recipients.all()
+    worlds.answer(first, at)
+    diagnosis = worlds.publish(world, area.diagnosis, at)
+    url = reverse("diagnostics:reopen", args=["nl", diagnosis.public_id])
+    assert url in read(diagnosis.workbench_url, browser)
+    typed = {"closes_on": at.date() - timedelta(days=1), "reason": "Faltaba el agua."}
+    assert "nadie podría responder" in browser.post(url, typed).text
+
+    browser.post(url, typed | {"closes_on": at.date() + timedelta(days=5)})
+
+    assert "1 de 4 instituciones y se reabrió: Faltaba el agua." in read(diagnosis.get_absolute_url())
+    assert Diagnosis.objects.get().figures == []
+    with denied("not published"):
+        actions.reopen_diagnosis(diagnosis=diagnosis, closes_on=at.date(), reason=WHY, **world.by)
+    actions.add_recipients(area=area, pasted=worlds.LIST, **world.by)
+    assert sorted(send_mails()) == ADDRESSES
+    worlds.answer(second, at)
+    again = worlds.publish(world, diagnosis, at)
+    assert (again.is_published, queries.count_progress(queries.diagnoses().get()).answered) == (True, 2)
+    assert "se reabrió" in read(diagnosis.get_absolute_url())

@@ -24,7 +24,7 @@ from tequio.diagnostics.vocab import WORDINGS_AT_ONCE
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import RefusableForm, posted, question_long_period
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
@@ -126,6 +126,30 @@ def publish_diagnosis(request: Request, public_id: str) -> HttpResponse:
         button=title,
         back=_back_to(diagnosis),
         then=redirect,
+    )
+
+
+@login_required
+def reopen_diagnosis(request: Request, public_id: str) -> HttpResponse:
+    """Let a published diagnosis ask again."""
+    diagnosis, title = find_diagnosis(request, public_id), _("Reopen it to take more answers")
+    require(policies.can_reopen_diagnosis(request.actor, diagnosis))
+    question_long_period(form := forms.ReopeningForm(posted(request)), since=request.jurisdiction.day_of(now()))
+    follows = (
+        _("Its figures, findings and recommendations leave its page until you publish it again."),
+        _("Nobody is told by email: the addresses were erased. Paste the list again to send the links."),
+    )
+    return answer_form(
+        request,
+        form,
+        partial(actions.reopen_diagnosis, diagnosis=diagnosis),
+        title=title,
+        lede=_("The answers are kept, and each link works again. Its page will say that it had been published."),
+        warnings=[Link(said, "") for said in follows],
+        obstacle=policies.find_reopening_obstacle(diagnosis),
+        button=title,
+        back=_back_to(diagnosis),
+        done=_("It was saved."),
     )
 
 
