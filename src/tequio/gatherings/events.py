@@ -119,6 +119,19 @@ class GatheringCorrected(Fact):
     why: str
 
 
+class GatheringReportWithdrawn(Fact):
+    """A report was of another event, or of none: this one is only announced. `why` is the SHA-256 of the reason."""
+
+    name = "gatherings.report-withdrawn"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s withdrew the report on the event of %(on)s.")
+    shown = (Shown("gatherings", says={"on": "on", "state": just("announced"), "people": just(0)}, text=_TEXT),)
+
+    on: date
+    text: str
+    why: str
+
+
 class GatheringCancelled(Fact):
     """An announced gathering does not take place; `why` is the SHA-256 of the reason."""
 
@@ -174,6 +187,7 @@ class LessonCorrected(Fact):
     shown = (
         Shown("lessons", key=_LESSON, says={"kind": "kind"}, cites={"text": "text"}, when="text"),
         Shown("lessons", key=_LESSON, cites={"outcome": "outcome"}, when="outcome"),
+        Shown("lessons", key=_LESSON, cites={"reason": "why"}),
     )
 
     lesson: str

@@ -73,7 +73,7 @@ class Gathering(Inheritable):
     # Why it was cancelled or last corrected: public.
     reason = models.TextField(blank=True)
     # Each correction, oldest first: its `day` and `why`; the day that it `was` (with its `precision`) if it moved,
-    # or what it was `cancelled_for` if that was taken back. Public.
+    # what it was `cancelled_for` if that was taken back, or the `reported_people` of a withdrawn report. Public.
     changes = models.JSONField(default=list, blank=True)
     revision = models.PositiveIntegerField(default=0)
     changed_at = models.DateTimeField()

@@ -44,6 +44,22 @@ def can_report_gathering(actor: Actor, gathering: Gathering, at: datetime) -> De
     return can_edit_gathering(actor, gathering)
 
 
+def can_withdraw_report(actor: Actor, gathering: Gathering) -> Decision:
+    """Take its report back."""
+    if not gathering.is_reported:
+        return no(_("The event has no report."))
+    return can_manage_gatherings(actor, gathering.jurisdiction_id)
+
+
+def find_withdrawal_obstacle(gathering: Gathering) -> str:
+    """Say what rests on a report, so that it can only be corrected; or nothing."""
+    if queries.host_of(gathering):
+        return str(_("Certificates rest on the report of a workshop: you can only correct it."))
+    if any(one.owner_id for one in gathering.lessons.all()):
+        return str(_("The report gave a task to an institution: you can only correct it."))
+    return ""
+
+
 def can_announce_gathering(actor: Actor, gathering: Gathering) -> Decision:
     """Make it public before it takes place."""
     if gathering.state != State.DRAFT:

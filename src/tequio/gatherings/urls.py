@@ -29,6 +29,7 @@ urlpatterns = [
     re_path(rf"{_ONE}/editar/$", gatherings.edit, name="edit"),
     re_path(rf"{_ONE}/eliminar/$", gatherings.delete, name="delete"),
     re_path(rf"{_ONE}/informe/$", gatherings.report, name="report"),
+    re_path(rf"{_ONE}/informe/retirar/$", gatherings.withdraw_report, name="withdraw_report"),
     re_path(rf"{_ONE}/informe\.pdf$", gatherings.download_report, name="report_pdf"),
     re_path(rf"{_ONE}/anunciar/$", gatherings.announce, name="announce"),
     re_path(rf"{_ONE}/cancelar/$", gatherings.cancel, name="cancel"),

@@ -9,4 +9,4 @@ from tequio.gatherings.actions.gatherings import (
     restore_gathering,
 )
 from tequio.gatherings.actions.lessons import add_lesson, assign_recommendation, correct_lesson, settle_recommendation
-from tequio.gatherings.actions.reports import report_gathering
+from tequio.gatherings.actions.reports import report_gathering, withdraw_report

@@ -15,6 +15,7 @@ from tequio.gatherings.actions.lessons import assign_recommendation
 from tequio.gatherings.models import Attendance, Gathering, Lesson, Moment
 from tequio.gatherings.vocab import COUNTED_SECTORS, COUNTS, MINUTE, MOST_PEOPLE, LessonKind, State
 from tequio.kit.actor import Actor
+from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import split_points, tidy
 from tequio.record.actions import record
@@ -66,6 +67,29 @@ def report_gathering(
     record(fact, actor=actor, at=at)
     for lesson, task in given:
         assign_recommendation(lesson=lesson, owner=task["owner"], due_on=task.get("due_on"), actor=actor, at=at)
+    return gathering
+
+
+@transaction.atomic
+def withdraw_report(*, gathering: Gathering, reason: str, actor: Actor, at: datetime) -> Gathering:
+    """Take a report off the wrong event, which can then be reported or cancelled. Its page says that it had one."""
+    gathering = lock_gathering(gathering, None)
+    require(policies.can_withdraw_report(actor, gathering))
+    if obstacle := policies.find_withdrawal_obstacle(gathering):
+        raise Refused(None, obstacle)
+    note_change(gathering, reason, at, reported_people=str(queries.headcount(gathering).total))
+    for rows in (gathering.attendance, gathering.moments, gathering.lessons):
+        rows.all().delete()
+    for name in ("summary", "links", *MINUTE):
+        setattr(gathering, name, "")
+    gathering.state, gathering.changed_at = State.ANNOUNCED, at
+    gathering.revision += 1
+    gathering.save()
+    about: dict[str, Any] = {"tenant": gathering.jurisdiction.urn, "subject": gathering.urn, "on": gathering.on}
+    fact = events.GatheringReportWithdrawn(
+        **about, text=queries.write_text(gathering)[1], why=hash_text(gathering.reason)
+    )
+    record(fact, actor=actor, at=at)
     return gathering
 
 

@@ -77,7 +77,7 @@ def can_check_in(actor: Actor, seating: Seating, at: datetime) -> Decision:
 
 
 def can_send_notes(actor: Actor, seating: Seating, at: datetime) -> Decision:
-    """Send what a telephone noted: whoever checks in, and after the report for as long as names are kept."""
+    """Send a telephone's notes, or add a walk-in: whoever checks in; after the report, while names are kept."""
     if seating.gathering.is_reported and not seating.erased_at:
         return can_keep_list(actor, seating)
     return can_check_in(actor, seating, at)

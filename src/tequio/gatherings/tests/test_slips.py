@@ -68,3 +68,38 @@ def test_an_arrival_that_was_missed_is_noted_after_the_report_and_moves_no_count
         values = {"name": person.name, "email": person.email, "was_seen": was_seen}
         correct_registration(registration=person, values=values, has_link=has_link, **world.by)
         assert (list(queries.find_attendees(met)), read_columns(person, "has_arrived")) == (came, False)
+
+
+@pytest.mark.slow
+def test_a_report_on_the_wrong_event_is_withdrawn_and_its_page_says_so(world: Any, at: Any, client: Any) -> None:
+    met = worlds.report(worlds.session(world, at, on=at.date(), precision="day"), world, at)
+    url, coordination = met.address("withdraw_report"), browser(world.coordination)
+    assert url in coordination.get(met.get_absolute_url()).text
+    assert "Personas contadas: 10. Aprendizajes: 16." in coordination.get(url).text
+
+    coordination.post(url, {"reason": "Era del foro."})
+
+    shown = client.get(met.get_absolute_url()).text
+    assert all(said in shown for said in ("Tuvo un informe (personas contadas: 10)", "Era del foro."))
+    assert "Se revisó el primer año." not in shown
+    assert not Lesson.objects.exists()
+    met = worlds.report(Gathering.objects.get(), world, at)
+    task = met.lessons.filter(kind="recommendation").earliest("pk")
+    actions.assign_recommendation(lesson=task, owner=world.liaison.office.institution, due_on=None, **world.by)
+    with refused("gave a task"):
+        actions.withdraw_report(gathering=met, reason="Otra vez.", **world.by)
+    assert 'name="reason"' not in coordination.get(url).text
+
+
+@pytest.mark.slow
+def test_a_walk_in_who_is_remembered_after_the_report_is_listed_and_moves_no_count(world: Any, at: Any) -> None:
+    met = forum(world, at)
+    offer(world, met, at)
+    met, coordination = worlds.report(met, world, at), browser(world.coordination)
+    assert met.address("walk_in") in coordination.get(met.address("door")).text
+
+    shown = coordination.post(met.address("walk_in"), {"name": "Rosa Luna"}, follow=True).text
+
+    [person] = queries.find_attendees(met)
+    assert (person.name, person.has_arrived, queries.list_noted_late(met)) == ("Rosa Luna", False, [person])
+    assert met.address("report") in shown

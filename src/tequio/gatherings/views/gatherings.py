@@ -152,6 +152,29 @@ def _answer_report(request: Request, found: Gathering, host: queries.Host | None
 
 
 @login_required
+def withdraw_report(request: Request, public_id: str) -> HttpResponse:
+    """Take a report off the wrong event."""
+    found, title = _find_gathering(request, public_id), _("Withdraw the report")
+    require(policies.can_withdraw_report(request.actor, found))
+    told = {"people": queries.headcount(found).total, "lessons": len(found.lessons.all())}
+    goes = _("Its text and its figures are deleted. People counted: %(people)s. Lessons: %(lessons)s.") % told
+    obstacle, copy = policies.find_withdrawal_obstacle(found), _("Download it first, to copy it to the right event")
+    return answer_form(
+        request,
+        forms.ReasonForm(posted(request)),
+        partial(actions.withdraw_report, gathering=found),
+        title=title,
+        lede=_("For a report on the wrong event. This one stays public, and says that it had a report."),
+        warnings=[] if obstacle else [Link(goes, ""), Link(copy, found.address("report_pdf"))],
+        obstacle=obstacle,
+        button=title,
+        is_danger=True,
+        back=Link(found, found.get_absolute_url()),
+        done=_("It was withdrawn."),
+    )
+
+
+@login_required
 @require_POST
 def announce(request: Request, public_id: str) -> HttpResponse:
     """Make a gathering public before it takes place."""

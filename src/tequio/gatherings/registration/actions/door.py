@@ -53,11 +53,16 @@ def undo_check_in(*, registration: Registration, actor: Actor, at: datetime) -> 
 
 @transaction.atomic
 def admit_walk_in(*, seating: Seating, values: Mapping[str, Any], actor: Actor, at: datetime) -> Registration:
-    """Write down somebody who came without registering: a name and, if they are told, needs, table and a profile."""
+    """Write down somebody who came without registering: a name and, if they are told, needs, table and a profile.
+
+    After the report they are listed as seen, and not counted until it is corrected.
+    """
     seating = lock_seating(seating)
-    require(policies.can_check_in(actor, seating, at))
+    require(policies.can_send_notes(actor, seating, at))
     person = describe_person(seating, values)
-    person.standing, person.has_arrived = Standing.WALK_IN, True
+    person.standing, person.has_arrived = Standing.WALK_IN, not seating.gathering.is_reported
+    if not person.has_arrived:
+        person.marks = {ids.public_id(): True}
     person.save()
     queries.newcomers.ask(person, "", at)
     trace = events.PersonRegistered(**name_gathering(seating), registration=person.public_id, standing=person.standing)

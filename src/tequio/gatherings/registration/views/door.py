@@ -140,7 +140,7 @@ def undo_check_in(request: Request, public_id: str, person_id: str) -> HttpRespo
 def admit_walk_in(request: Request, public_id: str) -> HttpResponse:
     """Write down somebody who came without registering."""
     seating = _find_seating(request, public_id)
-    require(policies.can_check_in(request.actor, seating, clock.now()))
+    require(policies.can_send_notes(request.actor, seating, clock.now()))
     form = forms.DoorForm(posted(request), seating=seating)
     answer = answer_form(
         request,
@@ -274,6 +274,8 @@ def _warn_of_walk_in(seating: Seating, alike: Iterable[Listed]) -> list[Link]:
     came, listed = _("%(name)s was checked in already"), _("%(name)s is on the list: check them in there")
     url = _link_door(seating).url
     found = [Link((came if one.has_arrived else listed) % {"name": one.name}, f"{url}?q={one.code}") for one in alike]
+    if seating.gathering.is_reported:
+        return [*found, Link(_("The published counts do not change by themselves."), "")]
     is_full = queries.count_list(seating)["arrived"] >= seating.places
     return found + ([Link(_("As many people have arrived as there are places."), "")] if is_full else [])
 
