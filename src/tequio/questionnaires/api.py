@@ -58,6 +58,8 @@ class ResponseOut(Thing):
     institution: str = Field(description="Who answered (urn)")
     submitted_at: datetime = Field(description="When it was sent (UTC)")
     sha256: str = Field(description="Fingerprint that the record cites")
+    corrects: str = Field(description="The earlier response in whose place it counts (urn), if any")
+    reason: str = Field(description="Why it corrects that one")
     answers: list[AnsweredOut] = Field(description="What it says")
     document: dict[str, Any] = Field(description="The same as one text; canonical, it has that hash")
 
@@ -87,7 +89,8 @@ def response(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
 
 
 def _public_responses() -> QuerySet[Response]:
-    return queries.with_answers(Response.objects.open_to_all().exclude(version__questionnaire__state=State.DRAFT))
+    found = Response.objects.open_to_all().exclude(version__questionnaire__state=State.DRAFT)
+    return queries.with_answers(found.select_related("corrects"))
 
 
 def _describe_responses(request: HttpRequest, rows: Sequence[Response]) -> list[ResponseOut]:
@@ -99,6 +102,8 @@ def _describe_responses(request: HttpRequest, rows: Sequence[Response]) -> list[
             institution=one.institution.urn if one.institution else "",
             submitted_at=one.submitted_at or one.started_at,
             sha256=one.sha256,
+            corrects=one.corrects.urn if one.corrects else "",
+            reason=one.reason,
             document=texts[one.pk],
             answers=[
                 AnsweredOut(

@@ -42,8 +42,7 @@ class Rules(models.Model):
 
     jurisdiction = models.OneToOneField(Jurisdiction, on_delete=models.CASCADE, related_name="+")
     most_per_hour = models.PositiveIntegerField(default=DEFAULT_MOST_PER_HOUR)
-    # The smallest count of people that results tell.
-    least = models.PositiveSmallIntegerField(default=LEAST)
+    least = models.PositiveSmallIntegerField(default=LEAST)  # the smallest count of people that results tell
 
     class Meta:
         verbose_name_plural = "rules"
@@ -260,8 +259,9 @@ class Response(Profile):
     # What was merged in one act shares its number, and is undone together.
     merge_number = models.PositiveIntegerField(null=True, blank=True)
     merged_at = models.DateTimeField(null=True, blank=True)
-    # Somebody looked, and it is nobody's duplicate.
-    is_distinct = models.BooleanField(default=False)
+    is_distinct = models.BooleanField(default=False)  # somebody looked, and it is nobody's duplicate
+    corrects = models.OneToOneField("self", on_delete=models.SET_NULL, null=True, blank=True, related_name="correction")
+    reason = models.TextField(blank=True)  # why it takes the place of that one, once it is sent
     # Past its retention only the row is left, to be counted.
     erased_at = models.DateTimeField(null=True, blank=True)
 

@@ -123,6 +123,18 @@ def can_correct_response(actor: Actor, response: Response) -> Decision:
     return YES
 
 
+def can_begin_correction(actor: Actor, response: Response, owner: Owner | None, at: datetime) -> Decision:
+    """Send another in its place: the institution whose answer counts, for as long as it could still answer."""
+    questionnaire, asked = response.version.questionnaire, response.institution
+    if not (isinstance(actor, Officer) and asked is not None and actor.institution_id == asked.current_id):
+        return no(_("Only whoever is answering this can change it."))
+    if not response.is_submitted or response.merged_into_id or questionnaire.audience == Audience.ASKED:
+        return no(_("This answer is not corrected here."))
+    if not questionnaire.is_open:
+        return no(_("This questionnaire takes no answers now."))
+    return can_answer_now(questionnaire, owner, at)
+
+
 def can_view_response(actor: Actor, response: Response, token: str = "") -> Decision:
     """Read answers: whoever gives them and coordination; everybody, what institutions sent where it is public."""
     questionnaire = response.version.questionnaire

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
-from datetime import date
+from datetime import date, datetime
 from itertools import groupby
 from typing import Any
 
@@ -42,6 +42,8 @@ class Owner:
 owners: Slot[[Questionnaire], Owner | None] = Slot("questionnaires.owners")
 # The keys of those that need no account, and yet are meant only for some people: nobody else is invited to them.
 reserved: Slot[[], QuerySet[Any, Any]] = Slot("questionnaires.reserved")
+# Told of a correction that was just sent: the subject that merges lets it count in the place of the earlier response.
+replacers: Slot[[Response, Actor, datetime], None] = Slot("questionnaires.replacers")
 
 
 def owner_of(questionnaire: Questionnaire) -> Owner | None:

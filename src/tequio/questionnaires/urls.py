@@ -24,6 +24,7 @@ urlpatterns = [
     path("<slug:jurisdiction>/cuestionarios/nuevo/", editing.create, name="create"),
     path("<slug:jurisdiction>/cuestionarios/enlace/<slug:token>/", answering.answer_by_link, name="answer_by_link"),
     re_path(rf"{_ALL}respuestas/(?P<public_id>{PUBLIC_ID})/$", answering.answer, name="answer"),
+    re_path(rf"{_ALL}respuestas/(?P<public_id>{PUBLIC_ID})/corregir/$", answering.correct, name="correct"),
     re_path(rf"{_ONE}$", answering.questionnaire, name="questionnaire"),
     re_path(rf"{_ONE}formulario/$", blank.blank, name="blank"),
     re_path(rf"{_ONE}responder/$", answering.start, name="start"),

@@ -17,6 +17,7 @@ from tequio.questionnaires.actions.questions import (
     save_section,
 )
 from tequio.questionnaires.actions.responses import (
+    begin_correction,
     correct_response,
     enter_response,
     pass_on_response,

@@ -18,6 +18,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
 from tequio.people.events import DraftInherited
 from tequio.people.models import Institution
 from tequio.people.policies import can_manage_institutions
@@ -117,7 +118,30 @@ def submit_response(*, response: Response, token: str = "", origin: str = "", ac
     require(policies.can_fill(actor, response, token))
     _require_dates(response, at)
     _send_response(response, queries.sections_of(response.version), origin, actor=actor, at=at)
+    if response.corrects_id:
+        queries.replacers.ask(response, actor, at)
     return response
+
+
+@transaction.atomic
+def begin_correction(*, response: Response, reason: str, actor: Actor, at: datetime) -> Response:
+    """Return a draft with all that an institution sent, to count in its place once it is sent; or the one begun."""
+    questionnaire = _lock_questionnaire_of(response.version)
+    response = _lock_response(response)
+    require(policies.can_begin_correction(actor, response, queries.owner_of(questionnaire), at))
+    begun = Response.objects.filter(corrects=response).first()
+    if begun and begun.is_submitted:  # the coordination undid its merge
+        raise Refused(None, _("This answer was corrected already: correct the newer one."))
+    kept = {name: getattr(response, name) for name in ("version", "institution", "bindings", "wording", "language")}
+    made = begun or Response(**kept, corrects=response, started_at=at)
+    made.reason, made.saved_at = take_reason(reason), at
+    made.save()
+    Answer.objects.bulk_create(
+        Answer(response=made, question_id=one.question_id, **{name: getattr(one, name) for name in _COLUMNS})
+        for one in ([] if begun else response.answers.all())
+    )
+    audit(ResponseSaved(**_event_fields(made), answers=made.answers.count()), actor=actor, at=at)
+    return made
 
 
 @examine_first

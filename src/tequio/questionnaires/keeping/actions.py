@@ -12,12 +12,14 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files import actions as files
 from tequio.files.models import File
-from tequio.kit.actor import Actor
+from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires.keeping import policies, queries
 from tequio.questionnaires.keeping.events import (
     PurgeAnnounced,
+    ResponseCorrected,
     ResponsesErased,
     ResponsesMerged,
     ResponsesParted,
@@ -26,6 +28,7 @@ from tequio.questionnaires.keeping.events import (
 from tequio.questionnaires.keeping.models import PurgeNotice
 from tequio.questionnaires.keeping.vocab import BATCH, WARNING_DAYS, Sign
 from tequio.questionnaires.models import Answer, Questionnaire, Response
+from tequio.questionnaires.policies import can_view_response
 from tequio.questionnaires.results import actions as results
 from tequio.record.actions import audit, record
 
@@ -55,6 +58,19 @@ def merge_responses(*, kept: Response, others: Iterable[Response], actor: Actor,
     if len(set(whose) - {None}) > 1:
         raise Refused(None, _("These answers are from different institutions, so they are not duplicates."))
     return _merge_groups(questionnaire, {kept.pk: keys}, actor=actor, at=at)
+
+
+@transaction.atomic
+def replace_response(*, correction: Response, actor: Actor, at: datetime) -> None:
+    """Let a correction that was just sent count in the place of the earlier response; say so if both are public."""
+    questionnaire, earlier = correction.version.questionnaire, correction.corrects
+    require(can_view_response(actor, correction))
+    if earlier and not earlier.merged_into_id:
+        merge_responses(kept=correction, others=[earlier], actor=SYSTEM, at=at)
+    if not (earlier and questionnaire.is_public):
+        return
+    told = {"response": correction.urn, "earlier": earlier.urn, "why": hash_text(correction.reason)}
+    record(ResponseCorrected(**_name_questionnaire(questionnaire) | told), actor=actor, at=at)
 
 
 @transaction.atomic

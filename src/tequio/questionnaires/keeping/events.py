@@ -21,6 +21,19 @@ class ResponsesMerged(Fact):
     total: int
 
 
+class ResponseCorrected(Fact):
+    """A public response counts in the place of an `earlier` one, which stays; `why` is the SHA-256 of the reason."""
+
+    name = "questionnaires.response-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected what its institution had answered.")
+    shown = (Shown("responses", key={"urn": "response"}, says={"corrects": "earlier"}, cites={"reason": "why"}),)
+
+    response: str
+    earlier: str
+    why: str
+
+
 class ResponsesParted(Fact):
     """Merged responses count again; `total` stay merged."""
 

@@ -12,13 +12,15 @@ from tequio.jobs import queries as jobs
 from tequio.kit.duty import Duty
 from tequio.people import queries as people
 from tequio.people.vocab import COORDINATION
-from tequio.questionnaires.keeping import queries, tasks
+from tequio.questionnaires.keeping import actions, queries, tasks
+from tequio.questionnaires.queries import replacers
 
 
 def fill() -> None:
     """Speak in the slots below."""
     jobs.timetables.add(tasks.timetable)
     people.duties.add_if_used(warn_of_purges)
+    replacers.add(lambda sent, actor, at: actions.replace_response(correction=sent, actor=actor, at=at))
 
 
 def warn_of_purges(officer: people.Officer, at: datetime) -> Sequence[Duty]:

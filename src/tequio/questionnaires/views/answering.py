@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
+from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpResponse
 from django.middleware.csrf import rotate_token
 from django.shortcuts import get_object_or_404, redirect
@@ -11,7 +13,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
 from tequio.kit import clock
-from tequio.kit.policy import Denied
+from tequio.kit.policy import Denied, require
 from tequio.people.queries import Officer, Request
 from tequio.questionnaires import actions, policies, queries
 from tequio.questionnaires.forms import AnswerForm
@@ -22,8 +24,10 @@ from tequio.questionnaires.views.filling import serve_response
 from tequio.questionnaires.vocab import Audience
 from tequio.record import queries as record
 from tequio.web import rate
-from tequio.web.forms import showing_refusals
+from tequio.web.forms import WithdrawalForm, posted, showing_refusals
 from tequio.web.page import keep_out_of_session, keep_private, page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
 
 
 def questionnaire(request: Request, public_id: str) -> HttpResponse:
@@ -95,6 +99,28 @@ def answer(request: Request, public_id: str) -> HttpResponse:
     if not policies.can_view_response(request.actor, found):
         raise Http404
     return serve_response(request, found, "")
+
+
+@login_required
+def correct(request: Request, public_id: str) -> HttpResponse:
+    """Ask why an institution corrects what it sent, and open a copy of it to change."""
+    related = Response.objects.select_related("version__questionnaire__jurisdiction", "institution")
+    found = get_object_or_404(related, version__questionnaire__jurisdiction=request.jurisdiction, public_id=public_id)
+    if not policies.can_view_response(request.actor, found):
+        raise Http404
+    asked, form = found.version.questionnaire, WithdrawalForm(posted(request))
+    require(policies.can_begin_correction(request.actor, found, queries.owner_of(asked), clock.now()))
+    form.fields["reason"].help_text = _("Whoever can read the answers reads your reason too.")
+    return answer_form(
+        request,
+        form,
+        partial(actions.begin_correction, response=found),
+        title=_("Correct what was sent"),
+        lede=_("You change a copy. Once you send it, it counts instead; the earlier one stays, marked as corrected."),
+        button=_("Go on to the questions"),
+        back=Link(asked, found.get_absolute_url()),
+        then=redirect,
+    )
 
 
 def answer_by_link(request: Request, token: str) -> HttpResponse:

@@ -190,7 +190,7 @@ def _go_on(sitting: Sitting) -> HttpResponse:
         if lacking := sitting.list_lacking():
             return redirect(sitting.find_review(lacking[0][0]))
         actions.submit_response(origin=guards.name_origin(request, sitting.response), **sitting.by)
-        said = _("Sent. It can no longer be changed.")
+        said = _("Your answers were sent.")
         messages.success(request, _("Thank you. Your answers were sent, and they count.") if sitting.token else said)
         return redirect(request.path)
     go = request.POST.get("step.go", "")
@@ -245,4 +245,8 @@ def _show_answers(sitting: Sitting) -> HttpResponse:
     asked = sitting.pages.asked_codes
     shown = [one for one in sitting.pages.answers if response.is_submitted or one.question.code in asked]
     answers = [(response.question_text(one.question), one) for one in shown]
-    return page(sitting.request, "questionnaires/answered.html", answers=answers, **_describe_response(sitting))
+    told = _describe_response(sitting) | {
+        "may_correct": policies.can_begin_correction(sitting.request.actor, response, sitting.owner, clock.now()),
+        "correction": response.merged_into_id and Response.objects.filter(corrects=response).exclude(sha256="").first(),
+    }
+    return page(sitting.request, "questionnaires/answered.html", answers=answers, **told)
