@@ -7,6 +7,7 @@ from decimal import Decimal
 from types import SimpleNamespace
 from typing import Any
 
+from tequio.catalogue import actions as shelving
 from tequio.catalogue.inventory import actions as inventory
 from tequio.catalogue.tests import worlds as catalogue
 from tequio.catalogue.tests import worlds_shelf as shelves
@@ -19,9 +20,11 @@ from tequio.consultations.tests import worlds as calls
 from tequio.contributions import actions as speaking
 from tequio.contributions.tests import worlds as voices
 from tequio.copies.tests.worlds import age_copies
+from tequio.diagnostics.actions import reopen_diagnosis
 from tequio.diagnostics.tests import worlds as diagnoses
 from tequio.forum.joining import actions as joining
 from tequio.gatherings import actions as meeting
+from tequio.gatherings.tests import worlds as events
 from tequio.kit.actor import SYSTEM
 from tequio.people import actions as people
 from tequio.plans import actions as drafting
@@ -56,6 +59,7 @@ def build(at: datetime) -> SimpleNamespace:
     _open_data(world, at)
     _issue_reports(world, at)
     _take_back(world, at)
+    _mend_slips(world, at)
     age_copies(world, at)
     by = {"actor": world.coordination, "at": at}
     world.unused = people.add_institution(
@@ -87,6 +91,23 @@ def _take_back(world: SimpleNamespace, at: datetime) -> None:
     CYCLE_WORKFLOW.withdraw(item=training.cycle(world, at, title="Ciclo repetido"), **by)
     for flow, item in ((CYCLE_WORKFLOW, world.cycle), (bank.WORKFLOW, world.banked)):
         flow.restore(item=flow.withdraw(item=item, **by), **by)
+
+
+def _mend_slips(world: SimpleNamespace, at: datetime) -> None:
+    """Bring a dataset back, withdraw the report of an event, reopen a diagnosis, and correct a sent response."""
+    by: dict[str, Any] = {"actor": world.coordination, "at": at}
+    why = by | {"reason": "Fue un error."}
+    gone = shelving.withdraw_dataset(dataset=catalogue.published(world, at, shelves.rows("Mimo"), title="Giras"), **why)
+    shelving.restore_dataset(dataset=gone, **why)
+    meeting.withdraw_report(gathering=events.report(events.session(world, at, on=date(2023, 5, 1)), world, at), **why)
+    area = diagnoses.asking(world, at)
+    diagnoses.answer(area.recipients.earliest("pk"), at)
+    reopen_diagnosis(diagnosis=diagnoses.publish(world, area.diagnosis, at), closes_on=at.date(), **why)
+    own: dict[str, Any] = {"actor": world.liaison, "at": at}
+    begun = surveys.begin(surveys.publish(surveys.questionnaire(world, at), world, at), world.liaison, at)
+    sent = asking.submit_response(response=surveys.save(begun, world.liaison, at, trained="120"), **own)
+    copy = asking.begin_correction(response=sent, reason="Sobraba un cero.", **own)
+    asking.submit_response(response=surveys.save(copy, world.liaison, at, trained="12"), **own)
 
 
 def _issue_reports(world: SimpleNamespace, at: datetime) -> None:

@@ -33,13 +33,14 @@ from tequio.consultations.deliveries.events import ProgrammeWithdrawn
 from tequio.consultations.events import CallWithdrawn
 from tequio.consultations.priorities.events import RankingWithdrawn
 from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden
-from tequio.diagnostics.events import BriefWithdrawn, DiagnosisWithdrawn
+from tequio.diagnostics.events import BriefWithdrawn, DiagnosisReopened, DiagnosisWithdrawn
 from tequio.diagnostics.requests.events import RequestReportWithdrawn
 from tequio.drafting.events import DraftWithdrawn
 from tequio.formalities.correspondence.events import LetterWithdrawn
 from tequio.formalities.signing.events import ScanRemoved
 from tequio.forum.acts.events import PaperActWithdrawn
 from tequio.forum.joining.events import AppealWithdrawn, InterestRemoved
+from tequio.gatherings.events import GatheringReportWithdrawn
 from tequio.gatherings.tables.events import TableRemoved
 from tequio.kit import clock, table
 from tequio.kit.build import identify_build
@@ -83,6 +84,7 @@ from tequio.web.page import demo_notice
 # is TAKEN_BACK. A worker deletes the file then (reactions.py), but it may be down, or on another machine.
 LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
+    DiagnosisReopened, GatheringReportWithdrawn,
     ContributionEdited, CopyRemoved, DraftWithdrawn, SheetWithdrawn, WorkWithdrawn, CycleWithdrawn,
     ApproachRemoved, NetworkRemoved, PopulationRemoved,
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,

@@ -54,7 +54,7 @@ GROUPS = {
         pgettext_lazy("news", "Data and reports"),
         """catalogue.version-published catalogue.dataset-withdrawn catalogue.want-answered reports.report-published
         reports.report-withdrawn diagnostics.diagnosis-published diagnostics.brief-published
-        diagnostics.request-report-published practices.sheet-published""",
+        catalogue.dataset-restored diagnostics.request-report-published practices.sheet-published""",
     ),
 }
 NEWS = {fact: word for word, group in GROUPS.items() for fact in group.facts.split()}
