@@ -19,4 +19,6 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.pact, world.pact_draft = worlds.enact(world, at), worlds.propose(world, at)
     world.pact_signing = actions.send_pact(pact=worlds.propose(world, at), **by)
     world.pact_promise, world.pact_party = world.pact.promises.get(), world.pact_draft.parties.last()
+    actions.end_pact(pact=world.pact, reason="Cerró el programa.", **by)
+    actions.resume_pact(pact=world.pact, reason="Era otro convenio.", **by)
     actions.link_promise(promise=world.pact_promise, dataset=world.dataset, **by)
