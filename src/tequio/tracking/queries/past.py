@@ -206,7 +206,8 @@ def _recall_rows(
     handed_in = Evidence.objects.filter(milestone__in=asked, submitted_at__lte=at)
     last = Review.objects.filter(evidence=OuterRef("pk"), at__lte=at)[:1]
     later = Review.objects.filter(evidence=OuterRef("pk"), at__gt=at)
-    then = {"reviewed_at": Subquery(last.values("at")), "decided": Subquery(last.values("decision"))}
+    then: dict[str, Any] = {"reviewed_at": Subquery(last.values("at")), "decided": Subquery(last.values("decision"))}
+    piece: Any
     for piece in handed_in.annotate(**then, is_changed=Exists(later)).order_by("submitted_at", "pk"):
         if piece.is_changed:
             piece.state = piece.decided if piece.decided in ReviewDecision.values else EvidenceState.SUBMITTED

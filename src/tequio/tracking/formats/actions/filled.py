@@ -62,7 +62,7 @@ def correct_format(
     before, why = filled.response, take_reason(reason)
     filled.response = questionnaires.correct_response(response=before, given=given, actor=actor, at=at)
     _note_correction(filled, before.submitted_at, at, was="sent", reason=why, response=before.public_id)
-    said = {"text": filled.response.sha256, "was": before.sha256, "why": hash_text(why)}
+    said: dict[str, Any] = {"text": filled.response.sha256, "was": before.sha256, "why": hash_text(why)}
     record(FormatCorrected(**_event_fields(filled), institution=filled.institution.urn, **said), actor=actor, at=at)
     return filled
 
