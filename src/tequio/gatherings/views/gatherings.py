@@ -63,6 +63,7 @@ def _show_gathering(request: Request, found: Gathering) -> HttpResponse:
         may_announce=policies.can_announce_gathering(request.actor, found),
         may_delete=policies.can_delete_gathering(request.actor, found),
         may_cancel=policies.can_cancel_gathering(request.actor, found),
+        is_coming=found.is_coming(clock.now()),
         may_restore=policies.can_restore_gathering(request.actor, found),
         mark=record.about(found.urn) if found.is_public else None,
     )

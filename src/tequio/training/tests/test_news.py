@@ -68,6 +68,7 @@ def test_a_cancellation_is_taken_back_in_the_open_and_calendars_follow(world):
     assert "a 8 personas" in world.browser.get(met.address("cancel")).text
     page = worlds.send_form(world.browser, met.address("cancel"), reason="No hay sala.")
     assert met.address("restore") in page.text
+    assert "No se realizará" in page.text
     letters = read_letters("Se canceló")
     assert [one.to[0] for one in letters] == TOLD
     assert ("No hay sala." in letters[0].body, "/inscripcion/" in letters[0].body) == (True, False)
