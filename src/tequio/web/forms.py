@@ -205,7 +205,8 @@ def question_long_period(
         "That is %(n)s days, until %(day)s: much longer than usual. Correct the day or, if it is right, mark this."
     )
     box = f"until_{day:%Y%m%d}"  # another day is asked about again
-    form.ask_first(asked % {"day": write_day(day), "n": f"{days:,}"}, _("Yes, that is the last day"), box)
+    said = {"day": write_day(day), "n": f"{days:,}"}
+    form.ask_first(asked % said, _("Keep %(day)s as the last day") % said, box)  # a «yes» would answer the guess below
     if not form[box].data and day.day <= 12 and since <= (swapped := date(day.year, day.day, day.month)) < day:
         form.add_error(name, _("Did you mean %(day)s?") % {"day": write_day(swapped)})
 

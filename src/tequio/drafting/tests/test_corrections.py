@@ -47,6 +47,7 @@ def test_a_long_review_is_asked_about_in_words_and_days(world, at) -> None:
         asked = client.post(url, {"closes_on": "2027-12-01"}, headers=SPANISH)
         assert "Son 335 días, hasta el 1 de diciembre de 2027" in asked.text
         assert "¿Quisiste decir el 12 de enero de 2027?" in asked.text
+        assert "Dejar el 1 de diciembre de 2027 como último día" in asked.text
         assert client.post(url, {"closes_on": "2027-11-01", "until_20271201": "on"}).status_code == 422
         assert worlds.again(document).phase == "draft"
         assert client.post(url, {"closes_on": "2027-12-01", "until_20271201": "on"}).status_code == 302
