@@ -9,6 +9,7 @@ from django import forms
 from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.days import write_day
 from tequio.people.queries import InstitutionNames
 from tequio.plans import checks, queries
 from tequio.plans.forms.fields import Plain, clean_dates
@@ -72,6 +73,16 @@ class AddForm(AmendmentForm, StepRow):
             coerce=leaves.__getitem__,
             initial=next(reversed(leaves), None),
         )
+
+    def clean(self) -> dict[str, Any]:
+        """Ask about an end after the commitment's: it stays the original date of the milestone for good."""
+        values = super().clean()
+        due = self.commitment.ends_on or self.commitment.plan.ends_on
+        if (end := Milestone(end=values["end"], precision=values.get("precision", "")).ends_on) and end > due:
+            asked = _("It would end on %(day)s, but the commitment ends on %(due)s. That stays its original date.")
+            said = {"day": write_day(end), "due": write_day(due)}
+            self.ask_first(asked % said, _("Keep %(day)s as the last day") % said)
+        return values
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -18,7 +18,7 @@ from tequio.tracking.models import Rules
 from tequio.tracking.queries import Owed, Span, find_added_answerers
 from tequio.tracking.vocab import ANSWERERS, USUAL_ANSWERERS
 from tequio.web.fields import NumberField
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import RefusableForm, question_long_period
 
 _DAY = {"type": "date"}
 
@@ -41,6 +41,11 @@ class SpanForm(RefusableForm):
         super().__init__(data)
         said = {"day": write_day(earliest)}
         self.fields["closes_on"].help_text = _("Not before %(day)s, so that institutions have time to report.") % said
+
+    def clean(self) -> dict[str, Any]:
+        """Ask about a far deadline: it never changes, and the period cannot close before it."""
+        question_long_period(self, since=self.cleaned_data.get("opens_on"))
+        return self.cleaned_data
 
     @property
     def span(self) -> Span:

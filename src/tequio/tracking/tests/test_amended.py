@@ -157,6 +157,19 @@ def test_add_one_leads_to_the_amendment_and_the_public_page_shows_both(story, at
     assert "report-status" not in browser.get(story.counted.get_absolute_url()).text
 
 
+def test_a_milestone_that_would_end_after_its_commitment_is_asked_about(story, client_of):
+    browser = client_of(story.coordination)
+    url = reverse("plans:amend", args=[story.jurisdiction.slug, story.lab.public_id, "agregar"])
+    typed = {"title": "Taller tardío", "end": "03/2042", "after": story.last.public_id, "reason": "Faltaba."}
+    added = Milestone.objects.filter(title="Taller tardío")
+
+    asked = browser.post(url, typed).text
+    assert ("Terminaría el 31 de marzo de 2042" in asked, added.exists()) == (True, False)
+    assert browser.post(url, typed | {"end": "pronto"}).status_code == 422
+    browser.post(url, typed | dict.fromkeys(re.findall(r'name="(sure_\w+)"', asked), "on"))
+    assert added.get().ends_on == date(2042, 3, 31)
+
+
 def test_splitting_and_reweighing_from_their_pages(story, at, client_of):
     browser, place = client_of(story.coordination), [story.jurisdiction.slug, story.lab.public_id]
     split = reverse("plans:amend", args=[*place, "dividir"]) + f"?paso={story.counted.public_id}"

@@ -13,6 +13,7 @@ from tequio.people.models import Institution
 from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Commitment
 from tequio.tracking import actions, queries
+from tequio.tracking.forms.periods import SpanForm
 from tequio.tracking.models import Period, PeriodReport
 from tequio.tracking.queries import Span, past, periods
 from tequio.tracking.tests import worlds
@@ -197,3 +198,13 @@ def test_two_snapshots_differ_by_what_moved_came_or_went():
             ("30/06/2023", "31/05/2023"),
         ]
     assert [(one.is_gone, one.is_new) for one in (moved, gone, new)] == [(False, False), (True, False), (False, True)]
+
+
+def test_a_far_deadline_of_a_period_is_asked_about():
+    typed = {"name": "Cierre", "starts_on": "2026-07-01", "ends_on": "2026-12-31", "opens_on": "2027-01-01"}
+    far, earliest = typed | {"closes_on": "2027-12-01"}, date(2027, 1, 8)
+
+    assert "334" in SpanForm(far, earliest=earliest).non_field_errors()[0]
+    assert SpanForm(typed | {"closes_on": "2027-01-12"}, earliest=earliest).is_valid()
+    sure = SpanForm(far | {"until_20271201": "on"}, earliest=earliest)
+    assert (sure.is_valid(), sure.span.closes_on) == (True, date(2027, 12, 1))
