@@ -295,6 +295,7 @@ def sign_the_act(desk: Page) -> None:
     send(desk, one_time_password=totp.format_hotp_value(totp.hotp_value(worlds.SECRET, 1)))
     desk.click("text=Agregar firmas en papel")
     desk.set_input_files("[name=upload]", {"name": "firmas.pdf", "mimeType": "application/pdf", "buffer": make_pdf()})
+    send(desk)
     assert desk.locator("[name=numbers]").count() == 7
     for line in desk.locator("[name=numbers]").all():
         line.check()

@@ -107,6 +107,7 @@ def sign_rules(desk: Page, site: str) -> None:
     desk.click("a[href$='/en-papel/']")
     sheet = typeset.pdf(writing.Paper("Firmas", "es", "2023-01-16", blocks=(writing.Paragraph("Siete firmas."),)))
     desk.set_input_files("[name=upload]", {"name": "firmas.pdf", "mimeType": "application/pdf", "buffer": sheet})
+    desk.click(SEND)
     assert desk.locator("[name=numbers]").count() == 7
     for line in desk.locator("[name=numbers]").all():
         line.check()

@@ -124,6 +124,7 @@ def sign(page: Page) -> None:
     page.press("[name=one_time_password]", "Enter")
     page.click("main a[href$='/en-papel/']")
     page.set_input_files("[name=upload]", {"name": "firmas.pdf", "mimeType": "application/pdf", "buffer": make_pdf()})
+    page.click("main button[type=submit]")
     page.check("[name=numbers]")
     page.click("main button[type=submit]")
     page.check("[name=shows_personal_data][value=no]")

@@ -43,7 +43,7 @@ def test_every_action_asks_who_acts(w):
     things |= {"bequest": Bequest(w.seat.institution, w.seat.institution, "", TODAY), "values": {"revision": None}}
     deny = partial(deny_all, actor=w.monitoring, **things)
     for module in (actions, floor, followup, ledger, rotations):
-        deny(module, session=w.session, point=SimpleNamespace(seat=w.seat))
+        deny(module, session=w.session, point=SimpleNamespace(seat=w.seat), correction=w)
     deny(acts, session=w.session, act=Act(session=w.session))
     deny(sessions, session=draft, item=draft.items.last(), paper=Paper(session=draft))
     deny(charters, charter=far.proposal, reform=put(far.reform, is_public=False))

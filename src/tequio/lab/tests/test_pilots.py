@@ -232,7 +232,7 @@ def test_it_becomes_a_milestone_by_the_rules_of_plans_and_shows_how_that_stands(
     with pytest.raises(Denied):
         actions.adopt_as_milestone(handover=world.handover, commitment=draft, **PROMISE, **staff)
     offer = reply(world)
-    with pytest.raises(Refused, match="quedaron fijos"):
+    with pytest.raises(Refused, match="solo cambian con una modificación"):
         actions.adopt_as_milestone(handover=offer, commitment=world.lab, **PROMISE, **staff)
 
     worlds.browse(world.liaison).post(offer.address("plan_handover") + "?como=hito", PROMISE | {"commitment": draft.pk})
