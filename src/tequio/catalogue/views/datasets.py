@@ -102,7 +102,7 @@ def restore_dataset(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_restore_dataset(request.actor, dataset))
     return answer_form(
         request,
-        ReasonForm(posted(request)),
+        WithdrawalForm(posted(request)),
         partial(actions.restore_dataset, dataset=dataset),
         title=_("Publish “%(name)s” again?") % {"name": dataset},
         lede=_("It returns as it was. The public record keeps that it was withdrawn."),
