@@ -21,6 +21,7 @@ from tequio.drafting import actions as drafting
 from tequio.formalities.correspondence import actions as correspondence
 from tequio.forum import actions as forum
 from tequio.forum.floor import actions as floor
+from tequio.forum.followup import actions as followup
 from tequio.forum.joining import actions as joining
 from tequio.forum.sessions import actions as sessions
 from tequio.lab import actions as lab
@@ -237,6 +238,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("forum.agreement-corrected", "correct_agreement"): lambda world, by: floor.correct_agreement(
         session=world.followed_agreement.session, agreement=world.followed_agreement, values={"text": " Otro. "}, **by
+    ),
+    ("forum.agreement-note-corrected", "correct_note"): lambda world, by: followup.correct_note(
+        note=world.followed_note, text=" Otro. ", reason=f"Otra razón: {by['at']}", **by | {"actor": world.liaison}
     ),
     ("forum.appeal-corrected", "change_appeal"): lambda world, by: joining.WORKFLOW.change(
         item=world.appeal, values={"title": " Otro título "}, reason=f"Otra razón: {by['at']}", **by

@@ -33,6 +33,7 @@ from tequio.forum.acts import actions as acts
 from tequio.forum.charter import actions as charters
 from tequio.forum.floor import actions
 from tequio.forum.floor.models import Vote
+from tequio.forum.followup import actions as followup
 from tequio.forum.sessions import actions as sessions
 from tequio.forum.tests import worlds
 from tequio.forum.tests.worlds_acts import upload
@@ -216,3 +217,17 @@ def test_accepts_undone_reviews_and_a_corrected_format(look: Callable[[], str], 
     followed.give_back(leaf.evidence.earliest("pk"), world.coordination, at)
     formats.review_indicator(piece=proof, decision="accepted", **by)
     assert not look()
+
+
+def test_accepts_a_corrected_note_on_an_agreement_but_not_a_hidden_reason(look: Any, at: datetime) -> None:
+    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    agreement = held(board, at, responsible=board.keeper.office.institution).agreements.get()
+    by: dict[str, Any] = {"actor": board.keeper, "at": at}
+    note = followup.report_agreement(
+        agreement=agreement, kind="progress", text="Mal.", proof="https://example.org/", **by
+    )
+    followup.correct_note(note=note, text="Bien.", reason="Errata.", **by)
+    assert look() == ""
+
+    type(note).objects.update(reason="")
+    assert note.public_id in look()

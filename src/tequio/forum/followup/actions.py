@@ -20,6 +20,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
 from tequio.people.queries import Officer
 from tequio.record.actions import record
 
@@ -105,15 +106,42 @@ def reopen_agreement(*, agreement: Agreement, decision: Agreement, actor: Actor,
     return _add_note(agreement, NoteKind.PENDING, text, actor, at, decision=decision)
 
 
+@transaction.atomic
+def correct_note(*, note: Note, text: str, proof: str = "", reason: str, actor: Actor, at: datetime) -> Note:
+    """Give a note other words or another link, with a reason. What it did to its agreement, and when, stays."""
+    note = lock_row(queries.all_notes(), note.pk)
+    require(policies.can_correct_note(actor, note))
+    if (text := _take_text(text), proof) == (note.text, note.proof):
+        return note
+    note.text, note.proof, note.reason = text, proof, take_reason(reason)
+    note.save()
+    session = note.agreement.session
+    fact = events.AgreementNoteCorrected(
+        tenant=session.jurisdiction.urn,
+        subject=session.urn,
+        number=note.agreement.number,
+        note=note.urn,
+        text=hash_text(text),
+        proof=hash_text(proof) if proof else "",
+        why=hash_text(note.reason),
+    )
+    record(fact, actor=actor, at=at)
+    return note
+
+
+def _take_text(text: str) -> str:
+    if not (text := text.replace("\r\n", "\n").strip()):
+        raise Refused("text", _("Write it down: it cannot be empty."))
+    return text
+
+
 def _lock_agreement(agreement: Agreement) -> tuple[Agreement, str]:
     found = Agreement.objects.select_related("session__body__jurisdiction")
     return lock_row(found, agreement.pk), queries.state_of(agreement)
 
 
 def _add_note(agreement: Agreement, kind: str, text: str, actor: Actor, at: datetime, **more: Any) -> Note:
-    if not (text := text.replace("\r\n", "\n").strip()):
-        raise Refused("text", _("Write it down: it cannot be empty."))
-    office = actor.office if isinstance(actor, Officer) else None
+    text, office = _take_text(text), actor.office if isinstance(actor, Officer) else None
     note = Note.objects.create(agreement=agreement, kind=str(kind), text=text, at=at, office=office, **more)
     fact = events.AgreementFollowed(
         tenant=agreement.session.jurisdiction.urn,

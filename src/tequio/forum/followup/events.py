@@ -44,3 +44,18 @@ class AgreementFollowed(Fact):
     is_late: bool
     text: str
     proof: str
+
+
+class AgreementNoteCorrected(Fact):
+    """A note on an agreement has other words or another link; they and the reason by SHA-256."""
+
+    name = "forum.agreement-note-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected a note on agreement %(number)s of a session.")
+    shown = (Shown("agreement_notes", key={"urn": "note"}, cites={"text": "text", "proof": "proof", "reason": "why"}),)
+
+    number: int
+    note: str
+    text: str
+    proof: str
+    why: str

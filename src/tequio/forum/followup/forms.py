@@ -11,17 +11,21 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.floor.models import Agreement
 from tequio.forum.followup import queries
+from tequio.forum.followup.models import Note
 from tequio.forum.followup.vocab import OPEN, NoteKind
 from tequio.forum.models import Seat
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TEXT
 from tequio.web.fields import DayInput
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import RefusableForm, reason_field
 
 
 def _published_box(label: Any) -> forms.CharField:
     box = forms.Textarea(attrs={"rows": 5})
-    stays = _("It is published at once, and cannot be edited or removed: leave out personal data.")
-    return forms.CharField(label=label, widget=box, max_length=LONGEST_TEXT, help_text=stays)
+    return forms.CharField(label=label, widget=box, max_length=LONGEST_TEXT, help_text=_("It is published."))
+
+
+def _proof_field() -> forms.URLField:
+    return forms.URLField(label=_("Where it can be seen"), max_length=500, required=False, assume_scheme="https")
 
 
 def _offer_kinds(label: Any, kinds: list[NoteKind]) -> forms.ChoiceField:
@@ -57,9 +61,7 @@ class ReportForm(RefusableForm):
             self.fields["ends"] = forms.ModelChoiceField(waiting, label=_("Which milestone"), required=False)
             self.fields["ends"].help_text = _("Only if you report that one was reached or withdrawn.")
         self.fields["text"] = _published_box(_("What was done"))
-        self.fields["proof"] = forms.URLField(
-            label=_("Where it can be seen"), max_length=500, required=False, assume_scheme="https"
-        )
+        self.fields["proof"] = _proof_field()
 
 
 class ObservationForm(RefusableForm):
@@ -94,3 +96,15 @@ class SettlingForm(RefusableForm):
             ),
             required=False,
         )
+
+
+class NoteCorrectionForm(RefusableForm):
+    """What a note should say, and why."""
+
+    def __init__(self, *args: Any, note: Note) -> None:
+        super().__init__(*args)
+        self.initial = {"text": note.text, "proof": note.proof}
+        self.fields["text"] = _published_box(_("What was said"))
+        if note.proof or note.kind in (NoteKind.PROGRESS, NoteKind.REACHED, NoteKind.REPORTED):
+            self.fields["proof"] = _proof_field()
+        self.fields["reason"] = reason_field()

@@ -142,6 +142,7 @@ NOTES = PublicList(
         Column("is_late", _("It came after the period"), bool, where=DATA),
         Column("proof", _("Where it can be seen"), where=DATA),
         Column("noted_at", _("When it was noted"), datetime, lambda one: one.at),
+        Column("reason", _("Why this note was corrected")),
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("text", "agreement__text", "seat__label"),

@@ -14,7 +14,7 @@ from tequio.record import queries as record
 
 
 class Note(models.Model):
-    """A milestone, an answer, an observation or the end of an agreement (R051). None is ever changed."""
+    """A milestone, an answer, an observation or the end of an agreement (R051). Only its words are corrected."""
 
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     agreement = models.ForeignKey(Agreement, on_delete=models.PROTECT, related_name="notes")
@@ -32,6 +32,8 @@ class Note(models.Model):
     is_late = models.BooleanField(default=False)
     # The later decision by which the body closed the agreement.
     decision = models.ForeignKey(Agreement, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+
+    reason = models.TextField(blank=True, default="")  # why its words were last corrected
 
     class Meta:
         ordering = ["pk"]

@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.floor.models import Agreement
 from tequio.forum.followup import queries
+from tequio.forum.followup.models import Note
 from tequio.forum.followup.vocab import OPEN, AgreementState
 from tequio.forum.policies import can_keep_body
 from tequio.forum.sessions.vocab import SessionState
@@ -44,6 +45,13 @@ def can_settle_agreement(actor: Actor, agreement: Agreement, state: str) -> Deci
     if state == AgreementState.ON_RECORD or not _is_open(agreement, AgreementState.PENDING):
         return _is_open(agreement, state)
     return can_keep_body(actor, agreement.session.body)
+
+
+def can_correct_note(actor: Actor, note: Note) -> Decision:
+    """Correct its words, also once the agreement is closed: the institution that wrote them, and no other."""
+    if isinstance(actor, Officer) and note.office and note.office.institution.current_id == actor.institution_id:
+        return YES
+    return no(_("Only the institution that wrote this note can correct it."))
 
 
 def can_confirm_fulfilment(actor: Actor, agreement: Agreement) -> Decision:

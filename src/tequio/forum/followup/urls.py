@@ -26,4 +26,5 @@ urlpatterns = [
     re_path(rf"{_ONE}/informar/$", views.report_agreement, name="report_agreement"),
     re_path(rf"{_ONE}/observar/$", views.observe_agreement, name="observe_agreement"),
     re_path(rf"{_ONE}/cerrar/$", views.settle_agreement, name="settle_agreement"),
+    re_path(rf"{_ONE}/notas/(?P<note_id>{PUBLIC_ID})/corregir/$", views.correct_note, name="correct_note"),
 ]

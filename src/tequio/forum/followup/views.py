@@ -48,6 +48,7 @@ def show_agreement(request: Request, public_id: str) -> HttpResponse:
         addenda=queries.find_addenda(agreement),
         milestones=sorted((one for one in notes if one.kind == NoteKind.MILESTONE), key=lambda one: one.on or today),
         notes=[one for one in reversed(notes) if one.kind != NoteKind.MILESTONE],
+        correctable=[one for one in notes if policies.can_correct_note(actor, one)],
         cited_by=queries.brief_agreements().filter(cites=agreement),
         may_report=policies.can_report_agreement(actor, agreement, agreement.state),
         may_observe=policies.can_observe_agreement(actor, agreement, agreement.state, today),
@@ -109,6 +110,23 @@ def settle_agreement(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_settle_agreement(request.actor, agreement, agreement.state))
     form = forms.SettlingForm(posted(request), agreement=agreement, state=agreement.state)
     return _ask_about(request, agreement, form, actions.settle_agreement, _("Close or reopen the agreement"))
+
+
+@login_required
+def correct_note(request: Request, public_id: str, note_id: str) -> HttpResponse:
+    """Correct the words of a note."""
+    here = queries.all_notes().filter(agreement__session__body__jurisdiction=request.jurisdiction)
+    note = get_object_or_404(here, agreement__public_id=public_id, public_id=note_id)
+    require(policies.can_correct_note(request.actor, note))
+    return answer_form(
+        request,
+        forms.NoteCorrectionForm(posted(request), note=note),
+        partial(actions.correct_note, note=note),
+        title=_("Correct this note"),
+        lede=_("Its earlier words are erased. The page says that it was corrected, and why."),
+        back=Link(queries.name_agreement(note.agreement), note.get_absolute_url()),
+        done=_("Published: everybody can read it."),
+    )
 
 
 def _find_agreement(request: Request, public_id: str) -> Any:

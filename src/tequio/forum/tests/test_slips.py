@@ -8,10 +8,12 @@ from django.urls import reverse
 from tequio.formalities.tests.checks import AT, each, saved, stated
 from tequio.formalities.tests.test_signing import enter
 from tequio.forum.acts import actions as acts
+from tequio.forum.followup import actions as followup
 from tequio.forum.sessions import actions as sessions
 from tequio.forum.tests import halls, worlds
 from tequio.forum.tests.worlds_acts import upload
 from tequio.forum.tests.worlds_floor import held, noting
+from tequio.kit.canonical import hash_text
 from tequio.people.tests.rows import DAY, put, reread
 from tests.refusals import denied, refused
 
@@ -72,3 +74,23 @@ def test_reads_why_a_term_is_not_renewed_or_a_body_dissolved_before_typing(w):
     for address, why in ((renewal, "no further renewal"), (w.body.address("dissolve_body"), "has to end first")):
         shown = keeper.get(address).text
         assert (why in shown, 'name="reason"' in shown) == (True, False)
+
+
+def test_corrects_the_words_of_its_own_note_and_the_page_says_so(w):
+    agreement = held(w, AT, responsible=w.keeper.office.institution).agreements.get()
+    note = followup.report_agreement(agreement=agreement, kind="reported", text="Llamar a Ana.", actor=w.keeper, at=AT)
+    address = reverse("forum:correct_note", args=[w.body.jurisdiction.slug, agreement.public_id, note.public_id])
+    keeper, said = enter(w.keeper), {"text": "Se entregó.", "proof": "https://example.org/a", "reason": "Sobraba algo."}
+    assert address in keeper.get(note.get_absolute_url()).text
+    with denied("institution that wrote"):
+        followup.correct_note(note=note, **said, actor=w.other_liaison, at=AT)
+    keeper.post(address, said)
+    saved(note, **said, kind="reported", at=AT)
+    stated(agreement.session, "agreement-note-corrected", note=note.urn, text=hash_text("Se entregó."))
+    shown = enter().get(note.get_absolute_url()).text
+    assert [one in shown for one in ("Llamar a Ana", address, "Se entregó.", "Sobraba algo.")] == [
+        False,
+        False,
+        True,
+        True,
+    ]
