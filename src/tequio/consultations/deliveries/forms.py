@@ -9,7 +9,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.deliveries import queries, vocab
 from tequio.consultations.deliveries.models import Delivery, Programme
-from tequio.kit.text import fold
+from tequio.kit.text import fold, tidy
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import offer_institutions
 from tequio.people.queries import Request
@@ -54,6 +54,25 @@ class FoliosForm(RefusableForm):
         ),
         widget=list_box(12),
     )
+
+    def __init__(self, *args: Any, programme: Programme | None = None, **more: Any) -> None:
+        super().__init__(*args, **more)
+        self.programme = programme
+
+    def clean(self) -> None:
+        """Ask first, with their number: a wrong column would count for ever."""
+        if not (self.programme and "folios" in self.cleaned_data):
+            return
+        known = set(self.programme.deliveries.values_list("folio", flat=True))
+        if new := sorted({tidy(one).upper() for one in self.cleaned_data["folios"]} - known):
+            said = _("New deliveries: %(n)s, from “%(first)s” to “%(last)s”. The public total will be %(total)s.")
+            told = {"n": len(new), "first": new[0], "last": new[-1], "total": len(known) + len(new)}
+            self.ask_first(said % told, _("Yes, these are the folios"))
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The folios."""
+        return {"folios": self.cleaned_data["folios"]}
 
     def clean_folios(self) -> list[str]:
         """Return them without a heading; refuse a line that tells more than a folio."""

@@ -80,7 +80,7 @@ def add_deliveries(request: Request, public_id: str) -> HttpResponse:
 
     return answer_form(
         request,
-        forms.FoliosForm(posted(request)),
+        forms.FoliosForm(posted(request), programme=programme),
         partial(actions.state_deliveries, programme=programme),
         title=_("Add deliveries"),
         lede=_("Their number is public and stays in the record, so none can be taken out later. Folios are private."),

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import timedelta
 
 import pytest
@@ -18,7 +19,12 @@ CONFIRM = "/nl/entregas/confirmar/"
 def test_pasted_folios_get_one_code_each_and_names_are_refused(world, at, client_of):
     programme, office = confirmed_programme(world, at, folios=1, answers=()), client_of(world.liaison)
     address = programme.url_of("add_deliveries")
-    assert office.post(address, {"folios": 'Folio\r\n"f-000",\r\n\r\n=7+1\r\n =7+1 '}).status_code == 302
+    pasted = {"folios": 'Folio\r\n"f-000",\r\n\r\n=7+1\r\n =7+1 '}
+    asked = office.post(address, pasted).text
+    assert ("El total público será 2." in asked, programme.deliveries.count()) == (True, 1)
+    assert (
+        office.post(address, pasted | dict.fromkeys(re.findall(r'name="(sure_\w+)"', asked), "on")).status_code == 302
+    )
     for line in ("A-1\tPersona de prueba", "Persona de prueba", "HEGG560427MVZRRL04"):
         assert office.post(address, {"folios": f"A-9\n{line}"}).status_code == 422
     assert [one.folio for one in programme.deliveries.all()] == ["F-000", "=7+1"]
