@@ -37,7 +37,6 @@ _PER_PAGE = 50
 def show_agreement(request: Request, public_id: str) -> HttpResponse:
     """Show what was agreed, by what vote, who owes it, and what became of it."""
     agreement, actor, today = _find_agreement(request, public_id), request.actor, request.jurisdiction.day_of(now())
-    notes = list(queries.all_notes().filter(agreement=agreement))
     return page(
         request,
         "forum/followup/agreement.html",
@@ -46,9 +45,7 @@ def show_agreement(request: Request, public_id: str) -> HttpResponse:
         badge=show_state(agreement),
         today=today,
         addenda=queries.find_addenda(agreement),
-        milestones=sorted((one for one in notes if one.kind == NoteKind.MILESTONE), key=lambda one: one.on or today),
-        notes=[one for one in reversed(notes) if one.kind != NoteKind.MILESTONE],
-        correctable=[one for one in notes if policies.can_correct_note(actor, one)],
+        **_tell_notes(request, agreement),
         cited_by=queries.brief_agreements().filter(cites=agreement),
         may_report=policies.can_report_agreement(actor, agreement, agreement.state),
         may_observe=policies.can_observe_agreement(actor, agreement, agreement.state, today),
@@ -127,6 +124,16 @@ def correct_note(request: Request, public_id: str, note_id: str) -> HttpResponse
         back=Link(queries.name_agreement(note.agreement), note.get_absolute_url()),
         done=_("Published: everybody can read it."),
     )
+
+
+def _tell_notes(request: Request, agreement: Any) -> dict[str, Any]:
+    notes = list(queries.all_notes().filter(agreement=agreement))
+    milestones = [one for one in notes if one.kind == NoteKind.MILESTONE]
+    return {
+        "milestones": sorted(milestones, key=lambda one: one.on or one.at.date()),
+        "notes": [one for one in reversed(notes) if one.kind != NoteKind.MILESTONE],
+        "correctable": [one for one in notes if policies.can_correct_note(request.actor, one)],
+    }
 
 
 def _find_agreement(request: Request, public_id: str) -> Any:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -168,7 +169,7 @@ def remove_paper(request: Request, public_id: str, paper_id: str) -> HttpRespons
     )
 
 
-def _find_ends(points: list[Item]) -> dict[str, list[Item]]:
+def _find_ends(points: list[Item]) -> dict[str, Any]:
     """Return the items that cannot move up, and those that cannot move down: none passes the roll call or the act."""
     loose = [one for one in points if one.kind not in (ItemKind.ROLL, ItemKind.ACT)]
     runs = [run for run in (loose, *(one.subitems for one in points)) if run]
