@@ -175,5 +175,5 @@ def test_a_withdrawal_is_taken_back_in_the_open(standing: SimpleNamespace, flow:
     last = Entry.objects.filter(type=flow.corrected.name).latest("pk")
     assert json.loads(bytes(last.entry))["data"]["text"] == flow.hash_words(again)
     assert flow.cites_revision or flow.hash_words(again) == words
-    assert (again.stands, again.reason) == (True, "Se retiró por error.")
-    assert "Se retiró por error." in keeper.read_page(Client())
+    assert (again.stands, again.reason.endswith("Motivo: Se retiró por error.")) == (True, True)
+    assert all(one in keeper.read_page(Client()) for one in ("Se había retirado", "Se retiró por error."))

@@ -102,7 +102,8 @@ def test_a_plan_comes_back_with_its_first_days_unless_another_took_its_year(nl):
 
     actions.WORKFLOW.restore(item=gone, reason="Sí va.", **nl.by)
 
-    assert_saved(gone, withdrawal="", published_on=TODAY - DAY, reason="Sí va.")
+    assert_saved(gone, withdrawal="", published_on=TODAY - DAY)
+    assert gone.reason.endswith("y se volvió a publicar. Motivo: Sí va.")
     assert queries.public_plans().get().lines.get().first_due_on == TODAY - DAY
 
 

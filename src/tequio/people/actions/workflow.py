@@ -10,8 +10,10 @@ from functools import reduce
 from operator import or_
 from typing import Any, ClassVar, Generic, TypeVar
 
+from django.conf import settings
 from django.db import transaction
 from django.db.models import PROTECT, Exists, ProtectedError
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
@@ -228,12 +230,17 @@ class Workflow(Generic[T]):
 
     @transaction.atomic
     def restore(self, *, item: T, reason: str, actor: Actor, at: datetime) -> T:
-        """Publish again what was withdrawn. A correction follows with the reason, so every monitor understands it."""
+        """Publish again what was withdrawn. A correction follows that says so and why, as every monitor understands."""
         item = self.lock(item)
         require(self.can_request(actor, item, "restore"))
         if item.stands:
             return item
-        return self.save_revision(self._release(item, "restore", actor, at), reason, None, actor, at)
+        with translation.override(settings.LANGUAGE_CODE):  # it is kept, and read by everybody
+            said = _("It had been withdrawn (“%(why)s”) and was published again. Reason: %(reason)s")
+            if not item.reason:
+                said = _("It had been withdrawn and was published again. Reason: %(reason)s")
+        told = said % {"why": item.reason, "reason": take_reason(reason)}
+        return self.save_revision(self._release(item, "restore", actor, at), told, None, actor, at)
 
     # Steps of those actions, which a kind's own actions may take, too.
 
