@@ -91,6 +91,8 @@ def test_accepts_a_recount_and_not_the_figures_that_it_replaced(look: Callable[[
 
     Vote.objects.filter(pk=stands.vote_id).update(yes=6)
     assert stands.vote.urn in look()
+    session.log.filter(kind="recount").delete()
+    assert "roll_correction" in look()
 
 
 def test_accepts_a_corrected_sheet_and_what_followed_and_not_one_that_hides_it(look: Any, at: datetime) -> None:

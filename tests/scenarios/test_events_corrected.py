@@ -33,7 +33,7 @@ def test_corrections_of_events_and_lessons_are_held_against_the_record(world: Si
     found = look(world)
     assert (found.exit_code, named(found)) == (0, []), found.lines()
 
-    Gathering.objects.filter(pk=met.pk).update(state="cancelled")
+    Gathering.objects.filter(pk=met.pk).update(state="cancelled", changes=[])
     Lesson.objects.filter(pk=alone.pk).update(text=said["text"])
     Lesson.objects.filter(pk=task.pk).update(outcome="Medimos 3.")
     for one in caches.all():
@@ -41,3 +41,4 @@ def test_corrections_of_events_and_lessons_are_held_against_the_record(world: Si
 
     accused = str(named(look(world)))
     assert all(one.urn in accused for one in (met, alone, task))
+    assert "restorations" in accused

@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.gatherings.vocab import COUNTS
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn, show_heir
-from tequio.kit.shown import SUBJECT, UNSAID, Part, Shown, Text, just
+from tequio.kit.shown import SUBJECT, UNSAID, Part, Plus, Shown, Text, just
 from tequio.kit.topic import Topic
 
 _LESSON = {"urn": "lesson"}
@@ -150,7 +150,13 @@ class GatheringRestored(Fact):
     name = "gatherings.gathering-restored"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s took back the cancellation of the event of %(on)s.")
-    shown = (Shown("gatherings", says={"on": "on", "state": just("announced")}),)
+    shown = (
+        Shown(
+            "gatherings",
+            says={"on": "on", "state": just("announced"), "restorations.#": Plus(1)},
+            cites={"restorations.0": "why"},
+        ),
+    )
 
     on: date
     why: str

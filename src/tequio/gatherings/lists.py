@@ -188,6 +188,13 @@ GATHERINGS = PublicList(
         Column("precision", _("How exact the day is: day, month or year"), Code, where=DATA),
         Column("venue", _("Place")),
         Column("state", _("State"), State, cell=_mark_status, meaning=_("announced, reported or cancelled")),
+        Column(
+            "restorations",
+            _("Why each cancellation was taken back, the newest first"),
+            list[str],
+            lambda one: [change["why"] for change in one.history if "cancelled_for" in change],
+            where=API,
+        ),
         Column("women", _("People: women"), int, _people_reader("women"), where=FILES),
         Column("men", _("People: men"), int, _people_reader("men"), where=FILES),
         Column("other", _("People: another identity"), int, _people_reader("other"), where=FILES),

@@ -129,7 +129,7 @@ class RollCorrected(Fact):
     sentence = _(
         "%(actor)s corrected the roll call of a session. Votes counted again: %(recounted)s; annulled: %(annulled)s."
     )
-    shown = ()
+    shown = (Shown("sessions", cites={"roll_correction": "why"}),)
 
     present: int
     seats: int
