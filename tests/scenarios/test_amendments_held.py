@@ -12,7 +12,7 @@ import pytest
 
 from tequio.contributions.tests import worlds as talk
 from tequio.plans import actions, queries
-from tequio.plans.actions import _amending, _publication, amendments
+from tequio.plans.actions import _amending, _publication
 from tequio.plans.models import Amendment, FormRules, Milestone
 from tequio.record import keeper
 from tequio.tracking.queries import Verdict
@@ -53,6 +53,8 @@ def test_an_honest_site_is_not_accused(world: SimpleNamespace, has_looked: bool)
     amend(world, "reweigh", weights=weights | {one.urn: 100 - one.weight * 2 for one in world.sheet.key_actions.all()})
     assert not (has_looked and accuse(world))
     amend(world, "restore", world.silent)
+    later = {"values": {"end": date(2030, 1, 1)}, "revision": None, "reason": "Una errata."}
+    assert actions.edit_section(commitment=world.lab, key="period", **later, **by).amended[-1]["was_due"]
     actions.withdraw_commitment(commitment=world.sheet, reason="Un momento.", **by)
     actions.remove_milestone(milestone=worlds.milestone(world.sheet, "Actividad 1.1"), revision=None, **by)
     actions.publish_commitment(commitment=world.sheet, reason="De nuevo.", **by)
@@ -79,7 +81,7 @@ def do_more_than_it_says(world: SimpleNamespace, patch: Any) -> None:
         Milestone.objects.filter(pk=world.finished.pk).update(weight=Decimal(90))
         return _publication.publish_text(*args, **more)
 
-    patch.setattr(amendments, "publish_text", publish_more)
+    patch.setattr(_amending, "publish_text", publish_more)
     amend(world, "drop", world.silent)
 
 

@@ -156,7 +156,7 @@ def can_amend_commitment(
     """Make one amendment, as far as its kind and its milestone tell. No query where the tree and shares are at hand."""
     if not (may_amend := can_amend(actor, commitment)):
         return may_amend
-    is_known = kind in AmendmentKind.values and kind != AmendmentKind.REPUBLISH
+    is_known = kind in AmendmentKind.values and kind not in (AmendmentKind.REPUBLISH, AmendmentKind.EXTEND)
     if not is_known or (milestone is None) != (kind == AmendmentKind.REWEIGH):
         return no(_("Choose what to amend, and in which milestone."))
     if milestone is None:

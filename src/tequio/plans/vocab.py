@@ -176,6 +176,7 @@ class AmendmentKind(models.TextChoices):
     RESTORE = "restore", _("Bring a milestone back")
     REWEIGH = "reweigh", _("Change the weights")
     REPUBLISH = "republish", _("Published again with other milestones, weights or targets")
+    EXTEND = "extend", _("Its end was put off by a correction")
 
 
 class AmendmentState(models.TextChoices):

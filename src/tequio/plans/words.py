@@ -36,6 +36,7 @@ class Caveat(NamedTuple):
     dropped: int = 0  # milestones that were pending, and have not come back
     dropped_late: int = 0  # a part of those
     is_changed_late: bool = False  # anything else was amended while a milestone was late
+    is_extended: bool = False  # by an amendment it ends later than was agreed first, so that less counts as late
 
     @property
     def code(self) -> str:
@@ -49,8 +50,10 @@ def read_caveat(amendments: Iterable[_Said]) -> Caveat:
     for one in told:
         gone = {key: by for key, by in gone.items() if key not in one["added"]}
         gone |= dict.fromkeys(() if one["kind"] == AmendmentKind.SPLIT else one["pending"], one)
-    others = (one for one in told if one["kind"] != AmendmentKind.DROP or one not in gone.values())
-    return Caveat(len(gone), sum(key in by["late"] for key, by in gone.items()), any(one["late"] for one in others))
+    of_steps = (one for one in told if one["kind"] != AmendmentKind.EXTEND)
+    others = (one for one in of_steps if one["kind"] != AmendmentKind.DROP or one not in gone.values())
+    late, is_extended = sum(key in by["late"] for key, by in gone.items()), any("was_due" in one for one in told)
+    return Caveat(len(gone), late, any(one["late"] for one in others), is_extended)
 
 
 def read_shape(text: _Said) -> dict[str, _Said]:

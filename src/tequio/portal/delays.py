@@ -74,6 +74,8 @@ FIELDS = in_files("atrasados.csv, atrasados.xlsx", (
     LATE_UNREPORTED_FIELD,
     _name_field("steps_late_unreported", "integer", "De esos pasos, sin informe / Of those milestones, unreported",
                 "La parte de steps_late de la que nadie informó.", "The part of steps_late that nobody reported on."),
+    _name_field("caveat", "text", "Modificaciones / Amendments",
+                "Qué modificaciones matizan cómo va.", "Which amendments qualify how it stands."),
 ))
 STEP_FIELDS = in_files("pasos-atrasados.csv, atrasados.xlsx", (
     *_WHERE,
@@ -113,6 +115,7 @@ def describe_commitments(keys: Sequence[int], *, site: str, at: datetime, tell: 
                 "responsible_url": next((site + one.url for one in verdict.answerers if one.url), ""),
                 "is_late_unreported": verdict.is_late_unreported,
                 "steps_late_unreported": verdict.unreported,
+                "caveat": verdict.caveat_in_words,
             }
 
 

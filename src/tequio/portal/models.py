@@ -85,6 +85,7 @@ class CommitmentTally(models.Model):
     # The same by its reported steps alone: between the two days it is past its date without a report.
     reported_due_on = models.DateField(default=NEVER)
     is_kept = models.BooleanField()
+    is_amended = models.BooleanField(default=False)  # its headline has a caveat
     # Names and texts without accents or capitals.
     place_words = models.CharField(max_length=240)
     plan_words = models.TextField()
@@ -113,6 +114,7 @@ class PlaceTally(models.Model):
     reported_due_on = models.DateField(default=NEVER)
     commitments = models.PositiveIntegerField()
     kept = models.PositiveIntegerField()
+    amended = models.PositiveIntegerField(default=0)
     # The keys of as many of its commitments as a page can show, the most delayed first.
     first = models.JSONField(default=list)
 
@@ -141,6 +143,7 @@ class StateTally(models.Model):
     kept = models.PositiveIntegerField()
     late = models.PositiveIntegerField()
     unreported = models.PositiveIntegerField(default=0)  # a part of `late`
+    amended = models.PositiveIntegerField(default=0)
     counted_on = models.DateField()
 
     class Meta:

@@ -207,6 +207,7 @@ def _tally_commitment(verdict: tracking.Verdict, names: str) -> CommitmentTally:
         due_on=strip.due_on if strip.days else NEVER,
         reported_due_on=verdict.on - timedelta(days=verdict.reported_delay) if verdict.reported_delay else NEVER,
         is_kept=verdict.is_kept,
+        is_amended=any(verdict.caveat),
         place_words=_fold_name(place),
         plan_words=fold(plan.name),
         answerer_words=names,
@@ -234,13 +235,14 @@ def _tally_places(keys: Collection[int]) -> Iterable[PlaceTally]:
     counted = CommitmentTally.objects.filter(jurisdiction__in=keys).order_by(
         "due_on", "-reported_due_on", "is_kept", "commitment_id"
     )
-    columns = ("jurisdiction", "commitment", "due_on", "reported_due_on", "is_kept")
-    for place, key, due_on, reported_due_on, is_kept in counted.values_list(*columns):
+    columns = ("jurisdiction", "commitment", "due_on", "reported_due_on", "is_kept", "is_amended")
+    for place, key, due_on, reported_due_on, is_kept, is_amended in counted.values_list(*columns):
         row = found[place]
         row.due_on = min(row.due_on, due_on)
         row.reported_due_on = min(row.reported_due_on, reported_due_on)
         row.commitments += 1
         row.kept += is_kept
+        row.amended += is_amended
         if len(row.first) < STRIPS:
             row.first.append(key)
     return found.values()
@@ -250,7 +252,7 @@ def _sum_state(state: str, zone: str, today: date) -> None:
     here = {"state": state, "time_zone": zone}
     StateTally.objects.filter(**here).delete()
     sums = PlaceTally.objects.filter(**here).aggregate(
-        places=Count("pk"), commitments=Sum("commitments"), kept=Sum("kept")
+        places=Count("pk"), commitments=Sum("commitments"), kept=Sum("kept"), amended=Sum("amended")
     )
     if sums["places"]:
         late, unreported = _count_late(state, zone, today)

@@ -12,13 +12,18 @@ from typing import Any
 from django.db.models import F
 
 from tequio.kit.actor import Actor
+from tequio.kit.canonical import encode_document, hash_text
+from tequio.kit.event import json_value
+from tequio.kit.reason import take_reason
 from tequio.people.queries import Officer
-from tequio.plans import words
-from tequio.plans.actions._publication import read_text, refuse_forged_text
+from tequio.plans import events, words
+from tequio.plans.actions._publication import publish_text, read_text, record_change, refuse_forged_text
+from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.actions.parties import replace_parties
 from tequio.plans.models import Amendment, Commitment, KeyAction, Means, Milestone
 from tequio.plans.queries.amendments import OpenSteps, find_open_steps
-from tequio.plans.vocab import AmendmentKind, AmendmentState, Section
+from tequio.plans.vocab import AmendmentKind, AmendmentRule, AmendmentState, PublicationKind, Section, State
+from tequio.record.actions import record
 
 _Said = Mapping[str, Any]
 _WHOLE = 100_000  # in thousandths of a per cent, as the column holds them
@@ -40,21 +45,80 @@ def apply_amendment(amendment: Amendment, *, actor: Actor, at: datetime) -> None
 
 
 def note_republication(commitment: Commitment, *, reason: str, actor: Actor, at: datetime) -> None:
-    """Keep as an amendment whatever became of the milestones and weights of a commitment while it was withdrawn."""
+    """Keep as an amendment what became of the milestones, weights and end of a commitment while it was withdrawn."""
     before = json.loads(commitment.publications.latest("number").document)
-    if words.read_shape(before) != words.read_shape(read_text(commitment)):
+    now = read_text(commitment)
+    if words.read_shape(before) != words.read_shape(now) or _note_extension(commitment, before, now):
         office = actor.office if isinstance(actor, Officer) else None
         made = Amendment(commitment=commitment, kind=AmendmentKind.REPUBLISH, reason=reason, office=office, at=at)
         _put_in_force(made, before, find_open_steps(commitment, at), at)
 
 
+def record_edit(
+    commitment: Commitment, section: str, *, reason: str, before: _Said, after: _Said, actor: Actor, at: datetime
+) -> None:
+    """Close a change as `record_change` does; but one that puts off the end of a public commitment is an amendment."""
+    is_of_period = commitment.state == State.PUBLISHED and "period" in (section, *after)
+    if is_of_period and (last := commitment.publications.order_by("number").last()):
+        commitment.save()
+        published = json.loads(last.document)
+        has_moved = any(published[name] != json_value(getattr(commitment, name)) for name in ("end", "precision"))
+        if has_moved and _note_extension(commitment, published, read_text(commitment)):
+            sync_single_steps(commitment)
+            made = Amendment(commitment=commitment, kind=AmendmentKind.EXTEND, reason=take_reason(reason), at=at)
+            made.office = actor.office if isinstance(actor, Officer) else None
+            _put_in_force(made, published, find_open_steps(commitment, at), at)
+            record(publish_amendment(made, AmendmentRule.REASON, actor, at), actor=actor, at=at)
+            return
+    record_change(commitment, section, reason=reason, before=before, after=after, actor=actor, at=at)
+
+
+def publish_amendment(amendment: Amendment, rule: str, actor: Actor, at: datetime) -> events.CommitmentAmended:
+    """Publish the text that an amendment in force made, and return its fact."""
+    commitment = amendment.commitment
+    commitment.revision += 1
+    commitment.save()
+    made = publish_text(commitment, PublicationKind.CORRECTED, reason=amendment.reason, actor=actor, at=at)
+    return events.CommitmentAmended(
+        **describe_asked(amendment),
+        number=made.number,
+        text=made.sha256,
+        changes=encode_document(amendment.changes)[1],
+        rule=rule,
+        reference=hash_text(amendment.reference) if amendment.reference else None,
+    )
+
+
+def name_amendment(amendment: Amendment) -> dict[str, Any]:
+    """Return how its facts name an amendment."""
+    whole = amendment.commitment
+    return {"tenant": whole.plan.jurisdiction.urn, "subject": whole.urn, "amendment": amendment.urn}
+
+
+def describe_asked(amendment: Amendment) -> dict[str, Any]:
+    """Return what its facts say of what an amendment asks."""
+    return name_amendment(amendment) | {
+        "kind": amendment.kind,
+        "milestone": amendment.milestone.urn if amendment.milestone else None,
+        "asked": encode_document(amendment.asked)[1],
+        "why": hash_text(amendment.reason),
+    }
+
+
 def _put_in_force(amendment: Amendment, before: _Said, standing: OpenSteps, at: datetime) -> None:
     commitment = amendment.commitment
-    was, now = words.read_shape(before), words.read_shape(read_text(commitment))
+    after = read_text(commitment)
+    was, now = words.read_shape(before), words.read_shape(after)
     keys = {one.urn: one.pk for one in Milestone.with_dropped.filter(commitment=commitment)}
     today = commitment.plan.jurisdiction.day_of(at).isoformat()
     # Only a withdrawn commitment deletes a milestone, and only one on which nobody reported.
     deleted = {one["id"]: words.find_last_day(one, before) for one in before["milestones"] if one["id"] not in keys}
+    # While it was withdrawn, a pending one may have been put under a key action that ends later.
+    ends = deleted | {
+        one["id"]: words.find_last_day(one, before)
+        for one in before["milestones"]
+        if keys.get(one["id"]) in standing.pending
+    }
     dropped = [key for key in was if key not in now]
     changes = {
         "id": amendment.urn,
@@ -69,12 +133,28 @@ def _put_in_force(amendment: Amendment, before: _Said, standing: OpenSteps, at: 
             if old != new
         ],
         "pending": [key for key in dropped if key in deleted or keys.get(key) in standing.pending],
-        "late": [key for key in was if keys.get(key) in standing.late or (deleted.get(key) or today) < today],
+        "late": [key for key in was if keys.get(key) in standing.late or (ends.get(key) or today) < today],
+        **_note_extension(commitment, before, after),
     }
     amendment.state, amendment.decided_at = AmendmentState.IN_FORCE, at
     amendment.version = commitment.publications.latest("number").number + 1
     amendment.save()
     commitment.has_amendments, commitment.amended = True, [*commitment.amended, changes]
+
+
+def _note_extension(commitment: Commitment, before: _Said, after: _Said) -> dict[str, str]:
+    """Say when a commitment had to end, if it now ends later: a verdict holds it to its end or its last step's."""
+    moved = Milestone.with_dropped.filter(commitment=commitment, original_ends_on__isnull=False)
+    first = {one.urn: str(one.original_ends_on) for one in moved}
+
+    def find_end(text: _Said) -> str:
+        ends = {one["id"]: one["ends_on"] for one in text.get("dropped", ())}
+        ends |= {one["id"]: words.find_last_day(one, text) for one in text["milestones"]}
+        own = words.find_last_day(text, text) if text["end"] else ""
+        return max([own, *(first.get(key) or end or "" for key, end in ends.items())])
+
+    was = find_end(before)
+    return {"was_due": was} if was and was < find_end(after) else {}
 
 
 def _change_steps(amendment: Amendment, leaf: Milestone, actor: Actor, at: datetime) -> None:

@@ -12,7 +12,7 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.approval import find_approval
-from tequio.kit.canonical import encode_document, hash_text
+from tequio.kit.canonical import hash_text
 from tequio.kit.days import write_day
 from tequio.kit.event import json_value
 from tequio.kit.locking import lock_row, reload_row
@@ -22,11 +22,11 @@ from tequio.kit.text import length, tidy
 from tequio.kit.when import When
 from tequio.people.queries import Officer
 from tequio.plans import checks, events, policies, queries
-from tequio.plans.actions._amending import apply_amendment
-from tequio.plans.actions._publication import lock_commitment, publish_text
+from tequio.plans.actions._amending import apply_amendment, describe_asked, name_amendment, publish_amendment
+from tequio.plans.actions._publication import lock_commitment
 from tequio.plans.models import Amendment, Commitment, Milestone
 from tequio.plans.queries.moves import LONGEST_REFERENCE
-from tequio.plans.vocab import AmendmentKind, AmendmentRule, AmendmentState, PublicationKind
+from tequio.plans.vocab import AmendmentKind, AmendmentRule, AmendmentState
 from tequio.record.actions import record
 
 _Said = Mapping[str, Any]
@@ -63,14 +63,15 @@ def amend_commitment(
     if rule == AmendmentRule.VOTED:
         made.save()
         Commitment.objects.filter(pk=commitment.pk).update(has_amendments=True)
-        record(events.AmendmentProposed(**_describe_asked(made)), actor=actor, at=at)
+        record(events.AmendmentProposed(**describe_asked(made)), actor=actor, at=at)
         return made
     made.reference = tidy(reference)
     if rule == AmendmentRule.CITED and not made.reference:
         raise Refused("reference", _("Say which session approved it: here that is required."))
     if length(made.reference) > LONGEST_REFERENCE:
         raise Refused("reference", _("Name the session or agreement in fewer words."))
-    record(_enact(made, rule, actor, at), actor=actor, at=at)
+    apply_amendment(made, actor=actor, at=at)
+    record(publish_amendment(made, rule, actor, at), actor=actor, at=at)
     return made
 
 
@@ -81,7 +82,8 @@ def enact_amendment(*, amendment: Amendment, actor: Actor, at: datetime) -> Amen
     require(policies.can_enact_amendment(actor, amendment))
     approval = find_approval(amendment.urn)
     amendment.reference = approval.cite[:LONGEST_REFERENCE].strip() if approval else ""
-    record(_enact(amendment, AmendmentRule.VOTED, actor, at), actor=actor, at=at)
+    apply_amendment(amendment, actor=actor, at=at)
+    record(publish_amendment(amendment, AmendmentRule.VOTED, actor, at), actor=actor, at=at)
     return amendment
 
 
@@ -92,7 +94,7 @@ def withdraw_amendment(*, amendment: Amendment, reason: str, actor: Actor, at: d
     require(policies.can_withdraw_amendment(actor, amendment))
     amendment.state, amendment.answer, amendment.decided_at = AmendmentState.WITHDRAWN, take_reason(reason), at
     amendment.save()
-    record(events.AmendmentWithdrawn(**_name_amendment(amendment), why=hash_text(amendment.answer)), actor=actor, at=at)
+    record(events.AmendmentWithdrawn(**name_amendment(amendment), why=hash_text(amendment.answer)), actor=actor, at=at)
     return amendment
 
 
@@ -101,36 +103,6 @@ def _lock_amendment(amendment: Amendment) -> Amendment:
     found = lock_row(Amendment.objects.select_related("milestone"), amendment.pk)
     found.commitment = commitment
     return found
-
-
-def _enact(amendment: Amendment, rule: str, actor: Actor, at: datetime) -> events.CommitmentAmended:
-    commitment = amendment.commitment
-    apply_amendment(amendment, actor=actor, at=at)
-    commitment.revision += 1
-    commitment.save()
-    made = publish_text(commitment, PublicationKind.CORRECTED, reason=amendment.reason, actor=actor, at=at)
-    return events.CommitmentAmended(
-        **_describe_asked(amendment),
-        number=made.number,
-        text=made.sha256,
-        changes=encode_document(amendment.changes)[1],
-        rule=rule,
-        reference=hash_text(amendment.reference) if amendment.reference else None,
-    )
-
-
-def _name_amendment(amendment: Amendment) -> dict[str, Any]:
-    whole = amendment.commitment
-    return {"tenant": whole.plan.jurisdiction.urn, "subject": whole.urn, "amendment": amendment.urn}
-
-
-def _describe_asked(amendment: Amendment) -> dict[str, Any]:
-    return _name_amendment(amendment) | {
-        "kind": amendment.kind,
-        "milestone": amendment.milestone.urn if amendment.milestone else None,
-        "asked": encode_document(amendment.asked)[1],
-        "why": hash_text(amendment.reason),
-    }
 
 
 def _take_asked(amendment: Amendment, steps: Sequence[_Said], weights: Mapping[str, Decimal | None]) -> _Said:

@@ -17,8 +17,8 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.people.models import Institution
 from tequio.plans import checks, events, policies, queries, sections
-from tequio.plans.actions._amending import note_republication
-from tequio.plans.actions._publication import lock_commitment, publish_text, record_change
+from tequio.plans.actions._amending import note_republication, record_edit
+from tequio.plans.actions._publication import lock_commitment, publish_text
 from tequio.plans.actions._reviewing import close_reviews
 from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.actions.parties import link_names, replace_parties
@@ -129,7 +129,7 @@ def edit_section(
     after = sections.section_values(commitment, key)
     if commitment.is_published:
         _keep_publishable(commitment, key, reason=reason, is_new=after != before, actor=actor, at=at)
-    record_change(commitment, key, reason=reason, before=before, after=after, actor=actor, at=at)
+    record_edit(commitment, key, reason=reason, before=before, after=after, actor=actor, at=at)
     return commitment
 
 

@@ -13,7 +13,8 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Institution
 from tequio.plans import checks, difference, document, policies, sections
-from tequio.plans.actions._publication import lock_commitment, record_change
+from tequio.plans.actions._amending import record_edit
+from tequio.plans.actions._publication import lock_commitment
 from tequio.plans.actions.commitments import apply_columns, draft_commitment, replace_list
 from tequio.plans.actions.tree import Rows, remove_milestone, write_milestone
 from tequio.plans.models import ActionPlan, Commitment, Milestone, Template
@@ -63,7 +64,7 @@ def save_plain_commitment(
         if check.key in after:
             raise Refused(None, check.sentence)
     before = {key: before[key] for key in after}
-    record_change(commitment, next(iter(after), "title"), reason=reason, before=before, after=after, **by)
+    record_edit(commitment, next(iter(after), "title"), reason=reason, before=before, after=after, **by)
     return commitment
 
 

@@ -60,6 +60,7 @@ class Migration(migrations.Migration):
                             ("restore", "Bring a milestone back"),
                             ("reweigh", "Change the weights"),
                             ("republish", "Published again with other milestones, weights or targets"),
+                            ("extend", "Its end was put off by a correction"),
                         ],
                         max_length=12,
                     ),

@@ -139,8 +139,8 @@ class Commitment(models.Model):
     # The same of the table Amendment.
     has_amendments = models.BooleanField(default=False, db_default=False)
     # What each amendment in force changed, the oldest first: its `id`, `kind` and `at`; the urns `added` and `dropped`;
-    # the `weights` that changed; the dropped ones that were `pending`, and all that were `late`. Part of the public
-    # text, and here so that no verdict can be read without it.
+    # the `weights` that changed; the dropped ones that were `pending`, and all that were `late`; if it put off the end
+    # of the whole, when that `was_due`. Part of the public text, and here so that no verdict can be read without it.
     amended = models.JSONField(default=list, blank=True)
 
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)

@@ -112,6 +112,10 @@ def describe_amendment(amendment: Amendment) -> list[str]:
             was = asked | {one["id"]: one["was"] for one in amendment.changes["weights"]}
         changed = (key for key in parts if key in asked and asked[key] != was[key])
         lines += [f"{parts[key].title}: {_write_weight(was[key])} → {_write_weight(asked[key])}" for key in changed]
+    if was_due := amendment.changes.get("was_due"):
+        lines.append(
+            _("Until then, the commitment had to end by %(day)s.") % {"day": write_day(date.fromisoformat(was_due))}
+        )
     return lines
 
 
@@ -132,6 +136,8 @@ def write_caveat(caveat: words.Caveat) -> str:
         said.append(
             ngettext("A pending milestone was dropped.", "%(n)s pending milestones were dropped.", caveat.dropped)
         )
+    if caveat.is_extended:
+        said.append(_("An amendment gave it more time than was first promised."))
     if caveat.is_changed_late and not caveat.dropped_late:  # that says the worst already
         said.append(_("Its milestones were amended when it was already behind."))
     return " ".join(said) % {"n": caveat.dropped, "late": caveat.dropped_late}

@@ -178,7 +178,7 @@ def test_and_withdrawing_it_gets_round_neither_the_session_nor_the_headline(worl
     ask_for(world, "reason")
     actions.remove_milestone(milestone=late, revision=None, **by)
     back = actions.publish_commitment(commitment=world.lab, reason="De nuevo.", **by)
-    assert queries.read_caveat(text_of(back)["amendments"]) == (1, 1, True)
+    assert queries.read_caveat(text_of(back)["amendments"]) == (1, 1, True, False)
     assert [(one.title, one.url) for one in queries.compare_promises(back) if one.is_amended] == [(late.title, "")]
     assert policies.is_frozen(back)
 

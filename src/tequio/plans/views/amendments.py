@@ -173,6 +173,8 @@ def _list_consequences(commitment: Commitment, kind: str, leaf: Milestone | None
         yield _("It keeps its page, reports and evidence, but they no longer count, and nobody can add or review any.")
     if kind == AmendmentKind.SPLIT:
         yield _("Its parts begin without reports. Whoever answers for it answers for them; the last one must prove it.")
+    if kind in (AmendmentKind.ADD, AmendmentKind.SPLIT):
+        yield _("If the commitment then ends later than was first promised, its headline will say so.")
     if kind != AmendmentKind.REWEIGH:
         yield _("The percentage is worked out again, with weights in proportion. Closed periods keep their figures.")
     yield from _foretell_headline(

@@ -41,6 +41,11 @@ class Sums:
     kept: int = 0
     late: int = 0
     unreported: int = 0  # a part of `late`
+    amended: int = 0  # those whose headline has a caveat
+
+    @property
+    def amended_in_words(self) -> str:
+        return tracking.format_amended(self.amended)
 
     @property
     def reported_late(self) -> int:
@@ -120,7 +125,9 @@ class Band:
 def add_up(counted: Iterable[StateTally], state: str = "") -> Sums:
     """Return the sums of the whole site, or of one state."""
     rows = [
-        (one.places, one.commitments, one.kept, one.late, one.unreported) for one in counted if state in ("", one.state)
+        (one.places, one.commitments, one.kept, one.late, one.unreported, one.amended)
+        for one in counted
+        if state in ("", one.state)
     ]
     return Sums(*map(sum, zip(*rows, strict=True)))
 
@@ -193,7 +200,7 @@ def weave(places: Iterable[PlaceTally], counted: Sequence[StateTally], *, at: da
         Band(
             place=named[row.pk],
             within=states.name_within(named[row.pk], row.state),
-            sums=Sums(1, row.commitments, row.kept, *counts.get(row.pk, ())),
+            sums=Sums(1, row.commitments, row.kept, *counts.get(row.pk, (0, 0)), row.amended),
             strips=[strips[key] for key in shown[row.pk] if key in strips],
             joined=len({one.commitment_id for one in joined[row.pk]}),
         )

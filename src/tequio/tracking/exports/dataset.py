@@ -59,6 +59,7 @@ _COMMITMENT_FIELDS = (
         "Pasos vencidos sin informe; parte de steps_late",
         "Overdue steps without a report; part of steps_late",
     ),
+    column("caveat", "text", "Qué modificaciones matizan cómo va", "Which amendments qualify how it stands"),
 )
 _PARTY_FIELDS = (
     _COMMITMENT,
@@ -167,6 +168,7 @@ def _read_commitments(plan: ActionPlan, at: datetime) -> Iterator[Record]:
             "problem": one.problem,
             "is_late_unreported": verdict.is_late_unreported,
             "steps_late_unreported": verdict.unreported,
+            "caveat": verdict.caveat_in_words,
         }
 
 

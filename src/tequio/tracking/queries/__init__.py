@@ -138,6 +138,6 @@ from tequio.tracking.queries.tracks import (
     tracks_of,
 )
 from tequio.tracking.queries.unjudged import unjudged_duties
-from tequio.tracking.queries.verdicts import Verdict, find_open_steps, link_answerers, verdicts_of
+from tequio.tracking.queries.verdicts import Verdict, find_open_steps, format_amended, link_answerers, verdicts_of
 from tequio.tracking.queries.weaving import loom
 from tequio.tracking.verdict import find_end, format_unreported, format_unreported_commitments

@@ -14,6 +14,7 @@ from django.db.models import QuerySet
 
 from tequio.kit.prepared import prepared
 from tequio.plans.models import ActionPlan, Commitment, KeyAction, Milestone
+from tequio.plans.queries import read_caveat, write_caveat
 from tequio.plans.vocab import State
 from tequio.tracking import progress
 from tequio.tracking.models import Standing
@@ -65,6 +66,11 @@ class CommitmentProgress(Measured):
     lines: tuple[Line, ...]
     milestones: Mapping[str, Milestone]
     key_actions: Mapping[str, KeyAction]
+
+    @property
+    def caveat_in_words(self) -> str:
+        """What its headline says of amendments, which also move these figures."""
+        return write_caveat(read_caveat(self.commitment.amended))
 
     @property
     def details(self) -> list[LineDetail]:

@@ -17,7 +17,7 @@ from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.vocab import State
 from tequio.tracking import progress
 from tequio.tracking.queries.figures import Measured, figures_of
-from tequio.tracking.queries.verdicts import Verdict, verdicts_of
+from tequio.tracking.queries.verdicts import Verdict, format_amended, verdicts_of
 from tequio.tracking.verdict import format_late_steps, format_unreported_commitments
 from tequio.tracking.vocab import Outcome
 
@@ -126,12 +126,7 @@ class Score:
             )
             found.append(said % {"n": f"{self.claimed_steps:,}", "all": f"{self.steps:,}"})
         if self.amended:
-            said = ngettext(
-                "In %(n)s commitment, pending milestones were dropped, or it was amended when behind.",
-                "In %(n)s commitments, pending milestones were dropped, or they were amended when behind.",
-                self.amended,
-            )
-            found.append(said % {"n": f"{self.amended:,}"})
+            found.append(format_amended(self.amended))
         return " ".join(found)
 
     @property

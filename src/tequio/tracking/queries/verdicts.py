@@ -78,11 +78,7 @@ class Verdict(Case):
 
     def add_caveat(self, word: object) -> str:
         """Return a short answer with as short a caveat, if it has one."""
-        if (caveat := self.caveat).dropped:
-            said = ngettext("%(word)s (a milestone was dropped)", "%(word)s (milestones were dropped)", caveat.dropped)
-        else:
-            said = _("%(word)s (amended when behind)") if caveat.is_changed_late else "%(word)s"
-        return said % {"word": word}
+        return mark_amended(word, [self.caveat])
 
     @property
     def threads(self) -> list[Thread]:
@@ -140,6 +136,27 @@ class Verdict(Case):
         """All of it as plain text."""
         doubt = _("Somebody disagrees.") if self.is_disputed else ""
         return " ".join(filter(None, [self.headline, self.detail, doubt, self.who_answers]))
+
+
+def mark_amended(word: object, caveats: Collection[plans.Caveat]) -> str:
+    """Return some short words about commitments, with the worst that amendments did to these."""
+    if dropped := sum(one.dropped for one in caveats):
+        said = ngettext("%(word)s (a milestone was dropped)", "%(word)s (milestones were dropped)", dropped)
+    elif any(one.is_changed_late for one in caveats):
+        said = _("%(word)s (amended when behind)")
+    else:
+        said = _("%(word)s (given more time)") if any(one.is_extended for one in caveats) else "%(word)s"
+    return said % {"word": word}
+
+
+def format_amended(count: int) -> str:
+    """Write, beside a sum, how many of its commitments have a caveat in their headline; nothing of none."""
+    said = ngettext(
+        "In %(n)s commitment, pending milestones were dropped, more time was given, or it was amended when behind.",
+        "In %(n)s commitments, pending milestones were dropped, more time was given, or they were amended when behind.",
+        count,
+    )
+    return said % {"n": f"{count:,}"} if count else ""
 
 
 def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int, Verdict]:

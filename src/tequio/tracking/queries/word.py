@@ -22,18 +22,19 @@ from tequio.kit.prepared import prepared
 from tequio.kit.text import list_words
 from tequio.people.models import Institution
 from tequio.plans.models import Commitment, Inheritance, Milestone, Party, Share
+from tequio.plans.queries import Caveat, read_caveat, write_caveat
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.answering import choose_leads, nearest_parties
 from tequio.tracking.queries.inherited import Turn, credit_step, find_inheritances, find_turns
 from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.rules import Answerers, find_answerers
-from tequio.tracking.queries.verdicts import STEP_ORDER
+from tequio.tracking.queries.verdicts import STEP_ORDER, format_amended, mark_amended
 from tequio.tracking.verdict import count_days_late, find_end, format_unreported, is_late_unreported
 from tequio.tracking.vocab import Status
 from tequio.web.loom import Thread
 
 _BODY = Coalesce("institution__merged_into", "institution")
-_SHOWN = ("public_id", "title", "order", "is_inherited", "plan__name", "plan__start")
+_SHOWN = ("public_id", "title", "order", "is_inherited", "amended", "plan__name", "plan__start")
 _PLACE = tuple(f"plan__jurisdiction__{one}" for one in ("slug", "name", "time_zone"))
 _STEP = ("pk", "commitment", "key_action", "public_id", "title", "is_proven")
 _STANDING = ("standing__status", "standing__is_claim", "standing__is_confirmed")
@@ -146,6 +147,14 @@ class Stake(Tally):
     is_lead: bool = False
     inheritances: list[Inheritance] = field(default_factory=list)
 
+    @cached_property
+    def caveat(self) -> Caveat:
+        return read_caveat(self.commitment.amended)
+
+    @property
+    def caveat_in_words(self) -> str:
+        return write_caveat(self.caveat)
+
 
 @dataclass(kw_only=True)
 class Word(Tally):
@@ -186,8 +195,16 @@ class Word(Tally):
         return said % {"all": f"{count:,}", "n": f"{kept:,}"}
 
     @property
+    def in_directory(self) -> str:
+        """As `in_short`, with a short caveat."""
+        return self.in_short and mark_amended(self.in_short, [one.caveat for one in self.stakes])
+
+    @property
     def detail(self) -> str:
-        """What is late, unproven or under review; without steps, what else it has to do with the plans."""
+        """What is late, unproven or under review, or what else it has to do with the plans; and what was amended."""
+        return f"{self._say_detail()} {format_amended(sum(any(one.caveat) for one in self.stakes))}".strip()
+
+    def _say_detail(self) -> str:
         if self.has_ended and any(one.inheritances for one in self.stakes):
             return _("What it left unfinished passed to whoever is responsible today.")
         if not self.steps:

@@ -53,7 +53,7 @@ def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) 
 
 def say_words_in_short(institutions: Collection[Institution], at: datetime) -> dict[int, str]:
     """Say for the directory how many steps each institution kept, and how many are late."""
-    return {key: word.in_short for key, word in words_of(institutions, at=at).items()}
+    return {key: word.in_directory for key, word in words_of(institutions, at=at).items()}
 
 
 def commitments_within(urns: Iterable[str]) -> dict[str, list[str]]:

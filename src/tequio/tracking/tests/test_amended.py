@@ -213,3 +213,50 @@ def test_lists_of_delays_and_the_shared_picture_do_not_lose_the_caveat(story, at
     picture = re.search(r'og:image" content="([^"]+)', anybody.get(story.lab.get_absolute_url()).text)[1]
     assert anybody.get(picture).status_code == 200
     assert "cuando ya tenía atraso." in " ".join(written)
+
+
+def test_institutions_the_sums_of_all_places_and_files_do_not_lose_the_caveat(story, at, client_of):
+    def read_all():
+        word = words_of([story.culture], at=at)[story.culture.pk]
+        pages = [client_of(None).get(url).text for url in ("/?page=1", story.culture.get_absolute_url())]
+        return word.in_directory != word.in_short, *("En 1 compromiso se quitaron" in one for one in pages)
+
+    assert read_all() == (False, False, False)
+    worlds.report(story.silent, "stuck", story.liaison, at, "Falta gente.")
+    amend(story, "drop", story.last)
+    assert read_all() == (True, True, True)
+    figures = f"{story.lab.plan.get_absolute_url()}avance/"
+    for url in (story.culture.get_absolute_url(), figures, reverse("portal:late_file", args=["csv"])):
+        assert "Se le quitó un paso pendiente." in client_of(None).get(url).getvalue().decode()
+
+
+def add_a_later_step(story, by):
+    amend(story, "add", story.last, steps=[NEW | {"end": date(2030, 1, 1)}], **by)
+
+
+def move_and_split(story, by):
+    plans.move_milestone(milestone=story.silent, start=None, end=date(2030, 1, 1), reason="Más tiempo.", **by)
+    amend(story, "split", story.silent, steps=[{"title": "A"}, {"title": "B"}], **by)
+
+
+def correct_the_end(story, by):
+    said = {"values": {"end": date(2030, 1, 1)}, "revision": None, "reason": "Una errata."}
+    plans.edit_section(commitment=story.lab, key="period", **said, **by)
+
+
+def come_back_with_a_later_end(story, by):
+    plans.withdraw_commitment(commitment=story.lab, reason="Un momento.", **by)
+    correct_the_end(story, by)
+    plans.publish_commitment(commitment=story.lab, reason="De nuevo.", **by)
+
+
+@pytest.mark.parametrize("change", [add_a_later_step, move_and_split, correct_the_end, come_back_with_a_later_end])
+def test_more_time_is_said_though_nothing_was_late_yet(story, change, client_of):
+    promised = judge(story, EARLY).promised
+    change(story, story.by | {"at": EARLY})
+    verdict = judge(story, EARLY)
+    assert verdict.promised.last > promised.last
+    assert verdict.headline.endswith("An amendment gave it more time than was first promised.")
+    assert verdict.word.endswith("(given more time)")
+    page = client_of(None).get(f"{story.lab.get_absolute_url()}modificaciones/").text
+    assert "el compromiso debía terminar a más tardar el" in page
