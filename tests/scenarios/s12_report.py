@@ -39,7 +39,7 @@ def walk(world: SimpleNamespace) -> None:
         page = world.open("/nl/informes/nuevo/final/", world.coordination)
         send(page, about=world.lab.public_id)
         send(press(page, "(Cómo terminó)"), text=WORDS)
-        lacking = press(page, "Lo que falta en el sitio").locator("aside details li", has_text="Enlace de")
+        lacking = press(page, "Lo que falta en el sitio").locator("aside details li", has_text="Liga de")
         (empty,) = lacking.all_text_contents()
         assert (UNLINKED["title"] in empty, "Vacía: no hay liga" in empty) == (True, True)
         assert WORDS not in world.open(page.url).content(), "a draft is for those who write it"
