@@ -277,6 +277,7 @@ def carry(world: SimpleNamespace, page: Page, vote: Any) -> None:
     for juror in world.jurors[1:3]:
         vote(jury=world.jury, number=motion.number, is_for=True, actor=juror, at=clock.now())
     sign_in(page, world.jurors[3], page.url)
+    page.click("summary:has-text('Votar a favor')")
     send(page)
 
 
