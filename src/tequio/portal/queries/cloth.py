@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Collection, Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from functools import cached_property
 
@@ -200,7 +200,7 @@ def weave(places: Iterable[PlaceTally], counted: Sequence[StateTally], *, at: da
         Band(
             place=named[row.pk],
             within=states.name_within(named[row.pk], row.state),
-            sums=Sums(1, row.commitments, row.kept, *counts.get(row.pk, (0, 0)), row.amended),
+            sums=replace(Sums(1, row.commitments, row.kept, *counts.get(row.pk, ())), amended=row.amended),
             strips=[strips[key] for key in shown[row.pk] if key in strips],
             joined=len({one.commitment_id for one in joined[row.pk]}),
         )
