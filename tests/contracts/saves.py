@@ -221,6 +221,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ("people.period-corrected", "correct_period"): lambda world, by: correct_period(
         period=world.electoral_period, values={"name": " Otra "}, reason=str(by["at"]), **by
     ),
+    ("tracking.period-corrected", "correct_period"): lambda world, by: tracking.correct_period(
+        period=world.period, values={"name": " Otro nombre "}, reason=f"Otra razón: {by['at']}", **by
+    ),
     ("forum.body-corrected", "change_body"): lambda world, by: forum.change_body(
         body=world.seated_body, values={"name": " Otra coalición "}, reason=f"Otra razón: {by['at']}", **by
     ),

@@ -93,6 +93,7 @@ urlpatterns: list[URLPattern] = [
     route_page("planes", periods.suggest, "suggest_periods", "periodos/fijar/"),
     route_page("planes", periods.compare, "compare_periods", "periodos/comparar/"),
     route_page("planes", periods.period, "period", f"{_PERIOD}/"),
+    route_page("planes", periods.correct, "correct_period", f"{_PERIOD}/corregir/"),
     route_page("planes", periods.report, "send_report", f"{_PERIOD}/informe/"),
     route_page("planes", periods.close, "close_period", f"{_PERIOD}/cerrar/"),
     route_page("planes", periods.snapshot, "snapshot_json", rf"{_PERIOD}/corte\.json", form="json"),

@@ -17,6 +17,7 @@ from tequio.tracking.actions.periods import (
     change_link_rules,
     change_rules,
     close_period,
+    correct_period,
     lay_periods,
     send_report,
 )

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Mapping, Sequence
+from dataclasses import asdict, replace
 from datetime import date, datetime
 from typing import Any
 
@@ -14,9 +15,10 @@ from tequio.kit import text
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.days import write_day
-from tequio.kit.event import Proof
+from tequio.kit.event import Proof, json_value
 from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
 from tequio.kit.versions import read_ahead
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import ActionPlan, Milestone
@@ -27,6 +29,7 @@ from tequio.tracking.events import (
     AnswerersChanged,
     LinkRulesChanged,
     PeriodClosed,
+    PeriodCorrected,
     PeriodReported,
     PeriodsLaid,
     RulesChanged,
@@ -76,6 +79,32 @@ def lay_periods(*, plan: ActionPlan, spans: Sequence[Span], actor: Actor, at: da
     )
     record(fact, actor=actor, at=at)
     return made
+
+
+@transaction.atomic
+def correct_period(*, period: Period, values: Mapping[str, Any], reason: str, actor: Actor, at: datetime) -> Period:
+    """Correct the name or the days of a period, which keeps what it said. A deadline that has passed stays."""
+    plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), period.plan_id)
+    period, today = _lock_period(period), plan.jurisdiction.day_of(at)
+    require(policies.can_correct_period(actor, period))
+    before = Span(period.name, period.starts_on, period.ends_on, period.opens_on, period.closes_on)
+    span = replace(before, **{**values, "name": text.tidy(values.get("name", before.name))})
+    if span == before:
+        return period
+    is_moved = span.closes_on != before.closes_on
+    if is_moved and before.closes_on < today:
+        raise Refused("closes_on", _("This day has passed, so it stays: it tells who reported on time."))
+    others = plan.periods.exclude(pk=period.pk).values_list("name", "starts_on", "ends_on")
+    is_sooner = span.closes_on < before.closes_on
+    _check_span(span, list(others), queries.earliest_deadline(plan, at) if is_sooner else date.min)
+    period.corrections.append(json_value(asdict(before) | {"day": today, "reason": take_reason(reason)}))
+    for name, value in asdict(span).items():
+        setattr(period, name, value)
+    period.save()
+    days: dict[str, Any] = {"opens_on": span.opens_on, "closes_on": span.closes_on}
+    fact = PeriodCorrected(**_event_fields(period), **days, corrections=encode_document(period.corrections)[1])
+    record(fact, actor=actor, at=at)
+    return period
 
 
 class ReasonsLacking(Refused):

@@ -68,6 +68,7 @@ class PeriodOut(Thing):
     opens_on: date = Field(description="Reports are taken from this day")
     closes_on: date = Field(description="Reports are due by this day")
     closed_at: datetime | None = Field(description="When it closed for ever (UTC)")
+    corrections: list[dict[str, str]] = Field(description="What it said before each correction, with its reason")
     snapshot_sha256: str = Field(description="Fingerprint of what was true then; empty while it is open")
     snapshot_url: str = Field(description="What was true then; empty while it is open")
 
@@ -166,6 +167,7 @@ def _describe_periods(request: HttpRequest, rows: Sequence[Period]) -> list[Peri
             opens_on=one.opens_on,
             closes_on=one.closes_on,
             closed_at=one.closed_at,
+            corrections=one.corrections,
             snapshot_sha256=one.snapshot.sha256 if one.is_closed else "",
             snapshot_url=request.build_absolute_uri(_page_address("snapshot_json", one.plan, one.public_id))
             if one.is_closed

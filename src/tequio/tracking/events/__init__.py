@@ -11,6 +11,7 @@ from tequio.tracking.events.periods import (
     AnswerersChanged,
     LinkRulesChanged,
     PeriodClosed,
+    PeriodCorrected,
     PeriodReported,
     PeriodsLaid,
     RulesChanged,

@@ -37,6 +37,29 @@ class PeriodsLaid(Fact):
     last: date
 
 
+class PeriodCorrected(Fact):
+    """A period has another name or other days; `corrections` is the SHA-256 of all that it said before, and why."""
+
+    name = "tracking.period-corrected"
+    topic = Topic.PROGRESS
+    sentence = _("%(actor)s corrected a reporting period: from %(first)s to %(last)s, reports due by %(closes_on)s.")
+    shown = (
+        Shown(
+            "periods",
+            key={"urn": "period"},
+            says={"starts_on": "first", "ends_on": "last", "opens_on": "opens_on", "closes_on": "closes_on"},
+            cites={"corrections": "corrections"},
+        ),
+    )
+
+    period: str
+    first: date
+    last: date
+    opens_on: date
+    closes_on: date
+    corrections: str
+
+
 class PeriodReported(Fact):
     """An institution sent its report of a period; `reasons` is how many milestones it explains."""
 

@@ -8,6 +8,7 @@ from tequio.tracking.forms.periods import (
     LinkRulesForm,
     PeriodReportForm,
     RulesForm,
+    SpanCorrectionForm,
     SpanForm,
 )
 from tequio.tracking.forms.reports import EvidenceForm, QuickReportForm, ReportForm, ResubmissionForm, ReviewForm

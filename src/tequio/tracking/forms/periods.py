@@ -14,11 +14,11 @@ from tequio.kit.days import write_day
 from tequio.kit.policy import Refused
 from tequio.people.models import Institution
 from tequio.tracking.actions import ReasonsLacking
-from tequio.tracking.models import Rules
+from tequio.tracking.models import Period, Rules
 from tequio.tracking.queries import Owed, Span, find_added_answerers
 from tequio.tracking.vocab import ANSWERERS, USUAL_ANSWERERS
 from tequio.web.fields import NumberField
-from tequio.web.forms import RefusableForm, question_long_period
+from tequio.web.forms import RefusableForm, question_long_period, reason_field
 
 _DAY = {"type": "date"}
 
@@ -43,7 +43,7 @@ class SpanForm(RefusableForm):
         self.fields["closes_on"].help_text = _("Not before %(day)s, so that institutions have time to report.") % said
 
     def clean(self) -> dict[str, Any]:
-        """Ask about a far deadline: it never changes, and the period cannot close before it."""
+        """Ask about a far deadline: the period cannot close before it."""
         question_long_period(self, since=self.cleaned_data.get("opens_on"))
         return self.cleaned_data
 
@@ -51,6 +51,25 @@ class SpanForm(RefusableForm):
     def span(self) -> Span:
         """What the action takes."""
         return Span(**self.cleaned_data)
+
+
+class SpanCorrectionForm(SpanForm):
+    """A period as it should read, and why."""
+
+    reason = reason_field()
+
+    def __init__(self, data: Any, *, period: Period, earliest: date, today: date) -> None:
+        super().__init__(data, earliest=min(earliest, period.closes_on))
+        self.initial = {name: getattr(period, name) for name in SpanForm.base_fields}
+        if period.closes_on < today:
+            self.fields["closes_on"].disabled = True
+            self.fields["closes_on"].help_text = _("This day has passed, so it stays: it tells who reported on time.")
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What the action takes."""
+        values = {name: self.cleaned_data[name] for name in SpanForm.base_fields}
+        return {"values": values, "reason": self.cleaned_data["reason"]}
 
 
 class PeriodReportForm(RefusableForm):

@@ -28,6 +28,8 @@ class Period(models.Model):
     opens_on = models.DateField(_("reports open on"))
     closes_on = models.DateField(_("reports are due by"))
     closed_at = models.DateTimeField(null=True, blank=True)
+    # What it said before each correction, oldest first: its name and days, and the change's `day` and `reason`.
+    corrections = models.JSONField(default=list, blank=True)
 
     class Meta:
         ordering = ["plan", "starts_on"]
@@ -49,6 +51,12 @@ class Period(models.Model):
     @property
     def is_closed(self) -> bool:
         return self.closed_at is not None
+
+    @property
+    def former_spans(self) -> list[dict[str, Any]]:
+        """Its corrections, with their days as dates."""
+        days = ("day", "starts_on", "ends_on", "opens_on", "closes_on")
+        return [one | {name: date.fromisoformat(one[name]) for name in days} for one in self.corrections]
 
     def is_open(self, *, on: date) -> bool:
         """Tell whether institutions may report: from its opening until it closes, late ones included."""

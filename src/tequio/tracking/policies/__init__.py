@@ -19,4 +19,10 @@ from tequio.tracking.policies.evidence import (
     can_withdraw_evidence,
 )
 from tequio.tracking.policies.moves import can_decide_move, can_propose_move, can_withdraw_move
-from tequio.tracking.policies.periods import can_change_rules, can_close_period, can_lay_periods, can_send_report
+from tequio.tracking.policies.periods import (
+    can_change_rules,
+    can_close_period,
+    can_correct_period,
+    can_lay_periods,
+    can_send_report,
+)

@@ -33,6 +33,13 @@ def can_lay_periods(actor: Actor, plan: ActionPlan) -> Decision:
     return YES
 
 
+def can_correct_period(actor: Actor, period: Period) -> Decision:
+    """Correct its name or its days: whoever fixes periods, until it closes."""
+    if period.is_closed:
+        return no(_("This period is closed: what it held no longer changes."))
+    return can_lay_periods(actor, period.plan)
+
+
 def can_send_report(actor: Actor, period: Period, at: datetime) -> Decision:
     """Report for one's institution: whoever answers for something public of the plan, until the period closes."""
     if not isinstance(actor, Officer) or not queries.is_reporting(actor.institution_id, period.plan):

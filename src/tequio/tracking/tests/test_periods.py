@@ -7,8 +7,10 @@ from datetime import UTC, date, datetime
 from decimal import Decimal
 from functools import partial
 
+from django.urls import reverse
 from django.utils import translation
 
+from tequio.kit.days import write_day
 from tequio.people.models import Institution
 from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Commitment
@@ -208,3 +210,24 @@ def test_a_far_deadline_of_a_period_is_asked_about():
     assert SpanForm(typed | {"closes_on": "2027-01-12"}, earliest=earliest).is_valid()
     sure = SpanForm(far | {"until_20271201": "on"}, earliest=earliest)
     assert (sure.is_valid(), sure.span.closes_on) == (True, date(2027, 12, 1))
+
+
+def test_a_wrong_day_is_corrected_in_the_open_until_it_has_passed(story, client):
+    by = {"period": story.half, "reason": "Se capturó mal.", "actor": story.coordination}
+    due, later = story.half.closes_on, story.half.closes_on + 5 * DAY
+    with denied("Only the coordination"):
+        actions.correct_period(values={"name": "Otro"}, **by | {"actor": story.liaison}, at=OPENS)
+    with refused("need their days", "closes_on"):
+        actions.correct_period(values={"closes_on": due - 10 * DAY}, **by, at=OPENS)
+    with refused("Say why", "reason"):
+        actions.correct_period(values={"closes_on": later}, **by | {"reason": " "}, at=OPENS)
+
+    period = actions.correct_period(values={"closes_on": later}, **by, at=OPENS)
+
+    assert_has(period.corrections[0], closes_on=str(due), reason="Se capturó mal.", day="2023-07-01")
+    assert_has(last_fact(story.plan, "period-corrected"), closes_on=str(later))
+    url = reverse("tracking:period", args=["nl", story.plan.public_id, story.plan.slug, period.public_id])
+    assert f"al {write_day(due)}." in client.get(url).text
+    assert not send(story, at=LAST + DAY).is_late
+    with refused("has passed, so it stays", "closes_on"):
+        actions.correct_period(values={"closes_on": later + 30 * DAY}, **by, at=LAST + 20 * DAY)

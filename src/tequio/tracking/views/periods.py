@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from functools import partial
 from typing import Any
 
 from django.contrib import messages
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST
 
@@ -17,13 +19,23 @@ from tequio.people.queries import Officer, Request
 from tequio.plans.models import ActionPlan
 from tequio.record import queries as record
 from tequio.tracking import actions, exports, policies, queries
-from tequio.tracking.forms import AnswerersForm, CloseForm, LinkRulesForm, PeriodReportForm, RulesForm, SpanForm
+from tequio.tracking.forms import (
+    AnswerersForm,
+    CloseForm,
+    LinkRulesForm,
+    PeriodReportForm,
+    RulesForm,
+    SpanCorrectionForm,
+    SpanForm,
+)
 from tequio.tracking.models import Period, Rules
 from tequio.tracking.verdict import format_late_steps
 from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import hand_over_records
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import canonical, page
+from tequio.web.views.forms import answer_form
+from tequio.web.ways import Link
 
 
 def periods(request: Request, public_id: str, slug: str) -> HttpResponse:
@@ -51,6 +63,22 @@ def period(request: Request, public_id: str, slug: str, period_id: str) -> HttpR
     """Show a period: who has reported while it is open, what it held once it closed."""
     plan, found = _find_period(request, public_id, period_id)
     return canonical(request, plan, slug) or _show_period(request, found)
+
+
+def correct(request: Request, public_id: str, slug: str, period_id: str) -> HttpResponse:
+    """Correct the name or the days of a period."""
+    (plan, found), at = _find_period(request, public_id, period_id), clock.now()
+    require(policies.can_correct_period(request.actor, found))
+    earliest, today = queries.earliest_deadline(plan, at), request.jurisdiction.day_of(at)
+    return answer_form(
+        request,
+        SpanCorrectionForm(posted(request), period=found, earliest=earliest, today=today),
+        partial(actions.correct_period, period=found),
+        title=_("Correct this period"),
+        lede=_("Its page will say what it said before. Each institution sees the new days among its tasks."),
+        back=Link(found, reverse("tracking:period", args=[request.jurisdiction.slug, public_id, plan.slug, period_id])),
+        done=_("The change was saved."),
+    )
 
 
 @require_POST
@@ -227,6 +255,7 @@ def _show_period(request: Request, period: Period, **bound: Any) -> HttpResponse
         mine=mine,
         report_form=bound.get("report_form") or (PeriodReportForm(None, owed=mine, prefix="report") if mine else None),
         is_open=period.is_open(on=today),
+        may_correct=policies.can_correct_period(request.actor, period),
         is_due=period.closes_on < today,
         **_show_closing(request, period, at, owed, bound.get("close_form")),
         **context,
