@@ -24,8 +24,8 @@ from tequio.web.letters import write_letter
 
 def _lock_diagnosis(key: int) -> Diagnosis:
     """Every change of a diagnosis, and every answer, waits for the one before it."""
-    found = Diagnosis.objects.select_related("jurisdiction", "questionnaire__jurisdiction")
-    return lock_row(found, key)
+    found: Diagnosis = lock_row(Diagnosis.objects.select_related("jurisdiction", "questionnaire__jurisdiction"), key)
+    return found
 
 
 def _lock_area(area: Area) -> Area:

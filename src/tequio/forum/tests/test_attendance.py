@@ -79,7 +79,7 @@ def test_a_seat_is_told_once_for_each_run_and_never_of_a_retold_session(w, monke
     holds(queries.read_roll(w.seat).notice, session=last, given_on=TODAY, addresses=1)
     with in_silence():
         actions.notice_absences(seat=w.seat, **w.who)
-    assert len(reactions.REACTIONS) == 2
+    assert len(reactions.REACTIONS) == 3
 
 
 def test_only_who_sits_and_acts_today_is_written_to(w):

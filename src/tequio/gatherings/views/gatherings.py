@@ -58,15 +58,21 @@ def _show_gathering(request: Request, found: Gathering) -> HttpResponse:
         lessons=queries.group_by_kind(lessons),
         about=queries.gathering_topics(found, request.actor),
         panels=queries.panels_of(found, request.actor, clock.now()),
-        may_edit=policies.can_edit_gathering(request.actor, found),
-        may_report=policies.can_report_gathering(request.actor, found, clock.now()),
-        may_announce=policies.can_announce_gathering(request.actor, found),
-        may_delete=policies.can_delete_gathering(request.actor, found),
-        may_cancel=policies.can_cancel_gathering(request.actor, found),
         is_coming=found.is_coming(clock.now()),
-        may_restore=policies.can_restore_gathering(request.actor, found),
+        **_read_rights(request, found),
         mark=record.about(found.urn) if found.is_public else None,
     )
+
+
+def _read_rights(request: Request, found: Gathering) -> dict[str, Any]:
+    return {
+        "may_edit": policies.can_edit_gathering(request.actor, found),
+        "may_report": policies.can_report_gathering(request.actor, found, clock.now()),
+        "may_announce": policies.can_announce_gathering(request.actor, found),
+        "may_delete": policies.can_delete_gathering(request.actor, found),
+        "may_cancel": policies.can_cancel_gathering(request.actor, found),
+        "may_restore": policies.can_restore_gathering(request.actor, found),
+    }
 
 
 @require_safe
@@ -162,7 +168,7 @@ def withdraw_report(request: Request, public_id: str) -> HttpResponse:
     obstacle, copy = policies.find_withdrawal_obstacle(found), _("Download it first, to copy it to the right event")
     return answer_form(
         request,
-        forms.ReasonForm(posted(request)),
+        WithdrawalForm(posted(request)),
         partial(actions.withdraw_report, gathering=found),
         title=title,
         lede=_("For a report on the wrong event. This one stays public, and says that it had a report."),

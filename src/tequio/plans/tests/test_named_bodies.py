@@ -22,7 +22,6 @@ from tequio.plans.queries.held import find_open_rows
 from tequio.plans.tests import worlds
 from tequio.plans.tests.worlds_full import JUNE, show
 from tequio.record import queries as record
-from tests.refusals import refused
 
 
 def unlisted(rich, name):
@@ -187,7 +186,7 @@ def test_a_document_waits_again_once_its_last_draft_is_deleted(rich, at):
     assert ImportedDocument.objects.values_list("confirmed_at", "plan", "formats").get() == (None, None, [])
     rewrite(kept, plan=rich.plan)
     rewrite(rich.far_plan, predecessor=rich.plan)
-    with refused("delete that first"):
+    with denied("delete or change that first"):
         actions.delete_plan(plan=rich.plan, **rich.by)
     rewrite(rich.far_plan, predecessor=None)
     actions.delete_plan(plan=rich.plan, **rich.by)

@@ -117,6 +117,8 @@ def submit_response(*, response: Response, token: str = "", origin: str = "", ac
     response = _lock_response(response)
     require(policies.can_fill(actor, response, token))
     _require_dates(response, at)
+    if response.corrects:
+        _require_change(response, response.corrects)
     _send_response(response, queries.sections_of(response.version), origin, actor=actor, at=at)
     if response.corrects_id:
         queries.replacers.ask(response, actor, at)
@@ -158,8 +160,7 @@ def correct_response(*, response: Response, given: Mapping[str, checks.Given], a
     Answer.objects.bulk_create(Answer(response=made, **row) for row in before.answers.values(*kept))
     asked = {one.code: one for one in made.version.questions.filter(code__in=list(given))}
     _replace_answers(made, _read_values(asked, given), actor=actor, at=at)
-    if list(made.answers.values(*kept)) == list(before.answers.values(*kept)):
-        raise Refused(None, _("No answer changed."))
+    _require_change(made, before)
     _send_response(made, queries.sections_of(made.version), "", actor=actor, at=at)
     return made
 
@@ -231,6 +232,12 @@ def pass_on_response(*, response: Response, successor: Institution, actor: Actor
 def _lock_questionnaire_of(version: Version) -> Questionnaire:
     version.questionnaire = lock_row(Questionnaire.objects.select_related("jurisdiction"), version.questionnaire_id)
     return version.questionnaire
+
+
+def _require_change(correction: Response, before: Response) -> None:
+    new, old = (list(one.answers.order_by("question").values("question", *_COLUMNS)) for one in (correction, before))
+    if new == old:
+        raise Refused(None, _("No answer changed."))
 
 
 def _lock_response(response: Response) -> Response:

@@ -11,7 +11,7 @@ from tequio.questionnaires import actions, queries
 from tequio.questionnaires.models import Response
 from tequio.questionnaires.tests import worlds
 from tequio.record import queries as record
-from tests.refusals import denied
+from tests.refusals import denied, refused
 
 
 @pytest.mark.slow
@@ -31,6 +31,8 @@ def test_a_wrong_figure_is_sent_anew_and_counts_once(
     copy = liaison.post(url, {"reason": "Un cero."}).url
     assert liaison.post(url, {"reason": "Sobraba un cero."}).url == copy
     assert list(queries.responses_of(asked, world.coordination)) == [first]
+    with refused("No answer changed"):
+        actions.submit_response(response=Response.objects.get(corrects=first), **by)
     liaison.post(copy, {"step.only": "trained", "trained": "12", "send": "1"})
 
     [second] = queries.responses_of(asked, world.coordination)

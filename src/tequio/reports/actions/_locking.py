@@ -9,7 +9,8 @@ from tequio.reports.queries.documents import DETAILS
 
 def lock_report(report: Report) -> Report:
     """Return it as it is now, and make others wait for this transaction; its draft is read after that."""
-    return lock_row(Report.objects.select_related("jurisdiction"), report.pk)
+    found: Report = lock_row(Report.objects.select_related("jurisdiction"), report.pk)
+    return found
 
 
 def show_details(report: Report) -> None:

@@ -14,7 +14,7 @@ from tequio.web.forms import RefusableForm
 class CodeForm(RefusableForm):
     """The code of a certificate, however it is typed."""
 
-    error_title = _("It could not be verified yet.")  # type: ignore[assignment]
+    error_title = _("It could not be verified yet.")
     code = forms.CharField(
         label=_("Code of the certificate"),
         help_text=_("It is next to the QR. Capitals, spaces and hyphens do not matter."),

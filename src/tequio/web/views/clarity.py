@@ -36,7 +36,7 @@ LONG, MOST_LONG, MOST_OF_ACCOUNT = 10_000, 240, 3000
 class TextForm(RefusableForm):
     """A text to check. It is not cut at its limit, as a browser would do without a word."""
 
-    error_title = gettext_lazy("The text was not checked. It is still here.")  # type: ignore[assignment]
+    error_title = gettext_lazy("The text was not checked. It is still here.")
     text = forms.CharField(
         label=gettext_lazy("Your text, in Spanish"), widget=forms.Textarea(attrs={"rows": 12, "lang": "es"})
     )

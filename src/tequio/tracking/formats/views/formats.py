@@ -18,8 +18,8 @@ from django.views.decorators.http import require_POST
 from tequio.contributions import actions as contributions
 from tequio.contributions.vocab import Kind, Purpose
 from tequio.kit import clock
-from tequio.kit.days import write_day
 from tequio.kit.approval import find_approval
+from tequio.kit.days import write_day
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.plans import queries as plans
