@@ -22,6 +22,7 @@ from tequio.plans.queries.held import find_open_rows
 from tequio.plans.tests import worlds
 from tequio.plans.tests.worlds_full import JUNE, show
 from tequio.record import queries as record
+from tests.refusals import denied
 
 
 def unlisted(rich, name):

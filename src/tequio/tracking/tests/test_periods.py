@@ -10,7 +10,6 @@ from functools import partial
 from django.urls import reverse
 from django.utils import translation
 
-from tequio.kit.days import write_day
 from tequio.people.models import Institution
 from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.plans.models import Commitment
@@ -227,7 +226,7 @@ def test_a_wrong_day_is_corrected_in_the_open_until_it_has_passed(story, client)
     assert_has(period.corrections[0], closes_on=str(due), reason="Se capturó mal.", day="2023-07-01")
     assert_has(last_fact(story.plan, "period-corrected"), closes_on=str(later))
     url = reverse("tracking:period", args=["nl", story.plan.public_id, story.plan.slug, period.public_id])
-    assert f"al {write_day(due)}." in client.get(url).text
+    assert "al 15 de julio de 2023." in client.get(url).text
     assert not send(story, at=LAST + DAY).is_late
     with refused("has passed, so it stays", "closes_on"):
         actions.correct_period(values={"closes_on": later + 30 * DAY}, **by, at=LAST + 20 * DAY)
