@@ -222,7 +222,7 @@ VOICES = (
         field="licence",
     ),
     Lie("a material is another's", lambda w: edit(w.material, credit="Nadie"), "text"),
-    Lie("a cycle was invented", lambda w: edit(w.cycle_draft, state="published"), "unsaid"),
+    Lie("a cycle was invented", lambda w: edit(w.cycle_draft, is_public=True), "unsaid"),
     Lie("more people came", lambda w: edit(one(Attendance), w.gathering.urn, women=900), field="people"),
     Lie("what was learned is another thing", lambda w: edit(w.learned, text="Nada."), field="text"),
     Lie("something learned was invented", lambda w: invent(w.learned, text="Todo."), "unsaid"),

@@ -15,7 +15,7 @@ from tequio.gatherings.vocab import FOR_SERVANTS, LONGEST_LINE, LONGEST_TITLE, P
 from tequio.kit.clock import now
 from tequio.kit.when import when
 from tequio.people.models import Institution, Jurisdiction
-from tequio.people.vocab import Publicity, Sector
+from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
 from tequio.training.models import Cycle, Stage, Workshop
 from tequio.training.queries import workshop_of
@@ -107,7 +107,7 @@ class WorkshopForm(RefusableForm):
         fields: Any = self.fields
         fields["venue"].is_needed = fields["url"].is_needed = True
         own = Q(pk__in=Workshop.objects.filter(gathering=gathering).values("stage"))
-        stages = Stage.objects.filter(own | ~Q(cycle__state=Publicity.WITHDRAWN), cycle__jurisdiction=place)
+        stages = Stage.objects.filter(own | Q(cycle__is_withdrawn=False), cycle__jurisdiction=place)
         stages = stages.select_related("cycle")
         fields["stage"].queryset = stages.order_by("-cycle__year", "cycle_id", "order")
         fields["stage"].label_from_instance = lambda one: f"{one.cycle}: {one.order}. {one}"

@@ -10,13 +10,13 @@ from django.urls import reverse
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import LONGEST_LINE, LONGEST_TITLE
 from tequio.kit import ids
-from tequio.people.models import Jurisdiction, Publishable
+from tequio.people.models import FlaggedPublishable, Jurisdiction
 from tequio.people.vocab import Sector
 from tequio.record import queries as record
 from tequio.training.vocab import Activity
 
 
-class Cycle(Publishable):
+class Cycle(FlaggedPublishable):
     """Workshops that build on each other, in stages (R112)."""
 
     ROUTE = "training:{}_cycle"

@@ -12,11 +12,11 @@ from tequio.formalities.correspondence.models import Letter
 from tequio.forum.joining.vocab import KEPT_DAYS, LONGEST_LINE
 from tequio.forum.models import Body
 from tequio.kit import ids
-from tequio.people.models import Jurisdiction, Publishable
+from tequio.people.models import FlaggedPublishable, Jurisdiction
 from tequio.record import queries as record
 
 
-class Appeal(Publishable):
+class Appeal(FlaggedPublishable):
     """A public call by which a body asks organisations and citizens' groups to take part (R060)."""
 
     ROUTE = "forum:{}_appeal"

@@ -21,14 +21,13 @@ from tequio.forum.models import Body
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.people.queries import Officer, Request
-from tequio.people.vocab import Publicity
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
 
 def public_appeals() -> QuerySet[Appeal]:
     """Return the calls that were published, and not withdrawn."""
-    return Appeal.objects.filter(state=Publicity.PUBLISHED).select_related("body__jurisdiction")
+    return Appeal.objects.filter(is_public=True, is_withdrawn=False).select_related("body__jurisdiction")
 
 
 def open_appeals(on: date) -> QuerySet[Appeal]:
@@ -116,7 +115,7 @@ def write_interest(interest: Interest) -> tuple[str, str]:
 def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     """Say what calls and lines of the register some urns name: the public ones."""
     asked, found = list(urns), {}
-    told = Appeal.objects.exclude(state=Publicity.DRAFT).select_related("body__jurisdiction")
+    told = Appeal.objects.filter(is_public=True).select_related("body__jurisdiction")
     for kind, rows in (("appeal", told.all), ("interest", listed_interests)):
         prefix = record.urn(kind, "")
         if ids := [name.removeprefix(prefix) for name in asked if name.startswith(prefix)]:

@@ -64,7 +64,7 @@ def test_a_call_is_private_until_published_and_then_corrected_with_a_reason(w):
         actions.WORKFLOW.change(values={"closes_on": None}, **by)
     saved(actions.WORKFLOW.change(values={"closes_on": None}, reason="Sigue.", **by), reason="Sigue.", revision=2)
     stated(appeal, "appeal-corrected", text=queries.write_appeal(reread(appeal))[1])
-    actions.WORKFLOW.delete(item=put(appeal, state="draft"), **w.who)
+    actions.WORKFLOW.delete(item=put(appeal, is_public=False), **w.who)
     assert list(w.body.appeals.all()) == [w.appeal]
 
 
@@ -84,9 +84,9 @@ def test_a_call_is_withdrawn_only_while_nobody_has_answered_and_then_takes_nothi
 def test_a_call_is_open_through_its_last_day_while_its_body_lasts(w):
     for ask in (partial(slots.list_open_appeals, w.place, TODAY), partial(policies.can_express_interest, w.appeal, AT)):
         unless(ask, w.appeal, closes_on=TODAY - DAY, state="withdrawn")
-        unless(ask, w.appeal, state="draft")
+        unless(ask, w.appeal, is_public=False)
         unless(ask, w.body, dissolved_on=TODAY)
-    unless(partial(slots.show_appeals, w.body, w.citizen, AT), w.appeal, state="draft")
+    unless(partial(slots.show_appeals, w.body, w.citizen, AT), w.appeal, is_public=False)
     said = halls.GROUP | {"contact": "Persona Dos", "message": "Vamos", "legal_basis": "artículo 8"}
     send = partial(actions.express_interest, appeal=w.appeal, values=said, language="en", actor=w.citizen)
     saved(first := send(at=AT + 14 * HOUR), **said, language="en", dated_on=TODAY, is_listed=False)

@@ -60,7 +60,7 @@ def test_a_draft_is_found_only_by_its_keepers_and_nothing_under_another_place(w)
         (queries.find_holder, far.nominee),
         (find_session, put(far.coming, state="draft")),
         (find_asked, far.session),
-        (find_appeal, put(far.appeal, state="draft")),
+        (find_appeal, put(far.appeal, is_public=False)),
         (find_interest, far.interest),
         (_find_charter, put(far.proposal, state="draft")),
         (_find_reform, put(far.reform, is_public=False)),

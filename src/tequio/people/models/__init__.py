@@ -17,4 +17,4 @@ from tequio.people.models.people import (
     TenureQuerySet,
 )
 from tequio.people.models.places import Jurisdiction, place_at_hand
-from tequio.people.models.publishable import Publishable, refuse_deletion
+from tequio.people.models.publishable import FlaggedPublishable, Publishable, refuse_deletion

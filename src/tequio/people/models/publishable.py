@@ -156,6 +156,26 @@ class Publishable(models.Model):
         self.reason = take_reason(reason) if self.is_public else ""
 
 
+class FlaggedPublishable(Publishable):
+    """A kind whose state is stored as two flags, as it was released."""
+
+    is_public = models.BooleanField(default=False)
+    is_withdrawn = models.BooleanField(default=False)
+
+    class Meta:
+        abstract = True
+
+    @property
+    def state(self) -> str:  # type: ignore[override]
+        if self.is_withdrawn:
+            return Publicity.WITHDRAWN
+        return Publicity.PUBLISHED if self.is_public else Publicity.DRAFT
+
+    @state.setter
+    def state(self, state: str) -> None:
+        self.is_public, self.is_withdrawn = state != Publicity.DRAFT, state == Publicity.WITHDRAWN
+
+
 def refuse_deletion(held: ProtectedError) -> Refused:
     """Say what keeps a draft from being deleted."""
     name = min(map(str, held.protected_objects))

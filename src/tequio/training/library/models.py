@@ -8,12 +8,12 @@ from django.urls import reverse
 from tequio.files.models import File
 from tequio.files.vocab import CREDIT_LENGTH, LICENCE_URL, OPEN_LICENCES, Licence
 from tequio.gatherings.vocab import LONGEST_LINE, LONGEST_TITLE
-from tequio.people.models import Jurisdiction, Publishable
+from tequio.people.models import FlaggedPublishable, Jurisdiction
 from tequio.training.library.vocab import MaterialKind
 from tequio.training.models import Workshop
 
 
-class Material(Publishable):
+class Material(FlaggedPublishable):
     """A file or an address, with whose work it is and what others may do with it (R109)."""
 
     ROUTE = "training:{}_material"

@@ -13,7 +13,6 @@ from tequio.gatherings.queries import manages
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.people.queries import Request
-from tequio.people.vocab import Publicity
 from tequio.training.library.models import Material
 from tequio.training.library.vocab import WORDS
 from tequio.training.queries.findable import Findable
@@ -21,18 +20,18 @@ from tequio.training.queries.findable import Findable
 
 def kept_materials() -> QuerySet[Material]:
     """Return what is in the libraries, drafts too."""
-    return Material.objects.exclude(state=Publicity.WITHDRAWN).select_related("jurisdiction", "file__public_copy")
+    return Material.objects.filter(is_withdrawn=False).select_related("jurisdiction", "file__public_copy")
 
 
 def public_materials() -> QuerySet[Material]:
     """Return what everybody reads."""
-    return kept_materials().filter(state=Publicity.PUBLISHED)
+    return kept_materials().filter(is_public=True)
 
 
 def find_material(request: Request, public_id: str) -> Material:
     """Return the material of an address, withdrawn or not, if its reader may see it; else raise Http404."""
     found = request.jurisdiction.materials.select_related("file__public_copy")
-    seen = found if manages(request.actor, request.jurisdiction.pk) else found.exclude(state=Publicity.DRAFT)
+    seen = found if manages(request.actor, request.jurisdiction.pk) else found.filter(is_public=True)
     return get_object_or_404(seen, public_id=public_id)
 
 
@@ -45,8 +44,8 @@ def write_material(material: Material) -> tuple[str, str]:
 
 def keep_visible_files(pks: Collection[int], actor: Actor) -> list[int]:
     """Keep the files of the materials that an actor may see."""
-    found = kept_materials().filter(file__in=pks).values_list("file", "jurisdiction", "state")
-    return [file for file, place, state in found if state == Publicity.PUBLISHED or manages(actor, place)]
+    found = kept_materials().filter(file__in=pks).values_list("file", "jurisdiction", "is_public")
+    return [file for file, place, is_public in found if is_public or manages(actor, place)]
 
 
 def keep_managed_files(pks: Collection[int], actor: Actor) -> list[int]:

@@ -10,7 +10,6 @@ from tequio.gatherings.queries import manages
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.people.queries import Request
-from tequio.people.vocab import Publicity
 from tequio.training.models import Cycle, Stage, Workshop
 from tequio.training.queries import workshops_of
 from tequio.training.queries.findable import Findable
@@ -18,18 +17,18 @@ from tequio.training.queries.findable import Findable
 
 def all_cycles() -> QuerySet[Cycle]:
     """Return the cycles that were not withdrawn, drafts too."""
-    return Cycle.objects.exclude(state=Publicity.WITHDRAWN).select_related("jurisdiction")
+    return Cycle.objects.filter(is_withdrawn=False).select_related("jurisdiction")
 
 
 def public_cycles() -> QuerySet[Cycle]:
     """Return the cycles that everybody reads."""
-    return all_cycles().filter(state=Publicity.PUBLISHED)
+    return all_cycles().filter(is_public=True)
 
 
 def find_cycle(request: Request, public_id: str) -> Cycle:
     """Return the cycle of an address, if its reader may see it; else raise Http404."""
     found = request.jurisdiction.cycles.all()
-    seen = found if manages(request.actor, request.jurisdiction.pk) else found.exclude(state=Publicity.DRAFT)
+    seen = found if manages(request.actor, request.jurisdiction.pk) else found.filter(is_public=True)
     return get_object_or_404(seen, public_id=public_id)
 
 

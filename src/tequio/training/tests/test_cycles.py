@@ -46,7 +46,7 @@ def test_a_cycle_is_drafted_published_and_corrected_with_a_reason(world, at):
     with pytest.raises(Refused):
         save(cycle=cycle, values=said | {"year": 2026})
     cycle = save(cycle=cycle, values=said | {"year": 2026, "reason": "Errata", "revision": 0})
-    assert read_columns(cycle, "year state reason revision") == (2026, "published", "Errata", 1)
+    assert read_columns(cycle, "year is_public reason revision") == (2026, True, "Errata", 1)
     assert facts("training.cycle-corrected") == [{"text": cycles.write_cycle(cycle)[1], "why": hash_text("Errata")}]
     assert list(cycles.FINDABLE.resolve_urns([cycle.urn, world.later.urn])) == [cycle.urn]
     source = cycles.FINDABLE.describe_source()
