@@ -83,7 +83,7 @@ def test_a_call_is_withdrawn_only_while_nobody_has_answered_and_then_takes_nothi
 
 def test_a_call_is_open_through_its_last_day_while_its_body_lasts(w):
     for ask in (partial(slots.list_open_appeals, w.place, TODAY), partial(policies.can_express_interest, w.appeal, AT)):
-        unless(ask, w.appeal, closes_on=TODAY - DAY, state="withdrawn")
+        unless(ask, w.appeal, closes_on=TODAY - DAY, is_withdrawn=True)
         unless(ask, w.appeal, is_public=False)
         unless(ask, w.body, dissolved_on=TODAY)
     unless(partial(slots.show_appeals, w.body, w.citizen, AT), w.appeal, is_public=False)

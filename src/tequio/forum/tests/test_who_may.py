@@ -19,6 +19,7 @@ from tequio.forum.charter.views.charters import _find_charter
 from tequio.forum.charter.views.reforms import _find_reform
 from tequio.forum.floor import actions as floor
 from tequio.forum.followup import actions as followup
+from tequio.forum.followup.models import Note
 from tequio.forum.importing import actions as importing
 from tequio.forum.importing.models import BroughtAct
 from tequio.forum.joining import actions as joining
@@ -41,6 +42,7 @@ def test_every_action_asks_who_acts(w):
     far, draft = w.far, put(w.far.coming, state="draft")
     things = {name: getattr(w, name) for name in ("jurisdiction", "body", "seat", "holder", "agreement")}
     things |= {"bequest": Bequest(w.seat.institution, w.seat.institution, "", TODAY), "values": {"revision": None}}
+    things["note"] = Note.objects.create(agreement=w.agreement, kind="answer", text="Va.", at=AT)
     deny = partial(deny_all, actor=w.monitoring, **things)
     for module in (actions, floor, followup, ledger, rotations):
         deny(module, session=w.session, point=SimpleNamespace(seat=w.seat), correction=w)

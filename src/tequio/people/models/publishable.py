@@ -166,7 +166,7 @@ class FlaggedPublishable(Publishable):
         abstract = True
 
     @property
-    def state(self) -> str:  # type: ignore[override]
+    def state(self) -> str:
         if self.is_withdrawn:
             return Publicity.WITHDRAWN
         return Publicity.PUBLISHED if self.is_public else Publicity.DRAFT

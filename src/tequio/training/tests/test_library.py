@@ -48,12 +48,7 @@ def test_each_change_of_a_public_material_is_recorded_and_erases_the_file_before
     with pytest.raises(Refused):
         save(values={"title": "Sin motivo"})
     made = save(values=upload(b"Segunda") | {"reason": "Errata"})
-    assert read_columns(made, "revision state reason file__original") == (
-        1,
-        "published",
-        "Errata",
-        hash_text("Segunda"),
-    )
+    assert read_columns(made, "revision is_public reason file__original") == (1, True, "Errata", hash_text("Segunda"))
     assert made.address == File.objects.get().get_absolute_url()
     assert facts("training.material-corrected") == [
         {"text": queries.write_material(made)[1], "why": hash_text("Errata")}
@@ -61,7 +56,7 @@ def test_each_change_of_a_public_material_is_recorded_and_erases_the_file_before
     with denied("It cannot be deleted: it has been public"):
         actions.WORKFLOW.delete(item=made, **world.by)
     manage(world, actions.WORKFLOW.withdraw, item=made, reason="Ajeno")
-    assert (read_columns(made, "state reason"), File.objects.count()) == (("withdrawn", "Ajeno"), 0)
+    assert (read_columns(made, "is_withdrawn reason"), File.objects.count()) == ((True, "Ajeno"), 0)
     assert facts("training.material-withdrawn") == [{"why": hash_text("Ajeno")}]
     with denied("was withdrawn"):
         save(values={})
