@@ -10,10 +10,12 @@ from fractions import Fraction
 from typing import Any
 
 from django.db.models import F
+from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.event import json_value
+from tequio.kit.policy import Refused
 from tequio.kit.reason import take_reason
 from tequio.people.queries import Officer
 from tequio.plans import events, words
@@ -21,7 +23,7 @@ from tequio.plans.actions._publication import publish_text, read_text, record_ch
 from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.actions.parties import replace_parties
 from tequio.plans.models import Amendment, Commitment, KeyAction, Means, Milestone
-from tequio.plans.queries.amendments import OpenSteps, find_open_steps
+from tequio.plans.queries.amendments import OpenSteps, amendment_rule_of, find_open_steps
 from tequio.plans.vocab import AmendmentKind, AmendmentRule, AmendmentState, PublicationKind, Section, State
 from tequio.record.actions import record
 
@@ -57,13 +59,23 @@ def note_republication(commitment: Commitment, *, reason: str, actor: Actor, at:
 def record_edit(
     commitment: Commitment, section: str, *, reason: str, before: _Said, after: _Said, actor: Actor, at: datetime
 ) -> None:
-    """Close a change as `record_change` does; but one that puts off the end of a public commitment is an amendment."""
-    is_of_period = commitment.state == State.PUBLISHED and "period" in (section, *after)
+    """Close a change as `record_change` does; but one that puts off the end of a public commitment is an amendment.
+
+    Where a session approves amendments, that is refused, also while the commitment is withdrawn.
+    """
+    is_of_period = commitment.state != State.DRAFT and "period" in (section, *after)
     if is_of_period and (last := commitment.publications.order_by("number").last()):
         commitment.save()
         published = json.loads(last.document)
         has_moved = any(published[name] != json_value(getattr(commitment, name)) for name in ("end", "precision"))
-        if has_moved and _note_extension(commitment, published, read_text(commitment)):
+        is_later = has_moved and _note_extension(commitment, published, read_text(commitment))
+        if is_later and amendment_rule_of(commitment) != AmendmentRule.REASON:
+            says = _(
+                "Here only a session can give a commitment more time. Leave its end as it was; then, once it is "
+                "public, choose “Amend its milestones” on its page and add the milestone that ends later."
+            )
+            raise Refused("end", says)
+        if is_later and commitment.state == State.PUBLISHED:
             sync_single_steps(commitment)
             made = Amendment(commitment=commitment, kind=AmendmentKind.EXTEND, reason=take_reason(reason), at=at)
             made.office = actor.office if isinstance(actor, Officer) else None

@@ -152,6 +152,18 @@ def test_naming_the_session_where_the_place_asks_for_it(world, at):
     assert amend(world, at, "drop", "Reglas", reference="Sesión 9").state == "in-force"
 
 
+@pytest.mark.parametrize(("rule", "is_withdrawn"), [("cited", False), ("voted", False), ("voted", True)])
+def test_and_there_no_correction_puts_off_its_end(world, at, rule, is_withdrawn):
+    by = {"commitment": world.lab, "reason": "Una errata.", "actor": world.coordination, "at": at}
+    ask_for(world, rule)
+    if is_withdrawn:
+        actions.withdraw_commitment(**by)
+    with pytest.raises(Refused, match="only a session can give"):
+        actions.edit_section(key="period", values={"end": date(2030, 1, 1)}, revision=None, **by)
+    assert Commitment.objects.get(pk=world.lab.pk).end == world.lab.end
+    assert actions.edit_section(key="period", values={"start": date(2022, 1, 1)}, revision=None, **by).start.month == 1
+
+
 def test_after_the_vote_where_the_place_asks_for_that(world, at, monkeypatch):
     ask_for(world, "voted")
     by = {"actor": world.coordination, "at": at}

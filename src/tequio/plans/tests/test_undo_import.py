@@ -142,3 +142,10 @@ def test_the_page_says_what_goes_and_names_first_what_somebody_edited(world: Sim
         assert client.post(undo, {"csrfmiddlewaretoken": "x"})["Location"] == address
 
     assert not Commitment.objects.filter(pk__in=[first.pk, second.pk]).exists()
+
+
+def test_a_draft_is_not_listed_among_what_goes_with_it(world: SimpleNamespace, at: datetime, client: Client) -> None:
+    draft = worlds.plain(world, at, is_bare=True)
+    client.force_login(world.coordination.user)
+    page = client.get(reverse("plans:delete_draft", args=[world.jurisdiction.slug, draft.public_id]))
+    assert (draft.milestones.get().title, list(page.context["goes"])) == (draft.title, [])

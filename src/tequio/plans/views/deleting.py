@@ -45,7 +45,7 @@ def delete_draft(request: Request, public_id: str) -> HttpResponse:
         request,
         partial(actions.delete_draft, commitment=found),
         name=found.title,
-        goes=chain((one.short for one in found.milestones.all()), _list_named([found])),
+        goes=chain((one.short for one in found.milestones.filter(is_single_step=False)), _list_named([found])),
         back=Link(found.title, overview_url(found)),
         then=plan if is_manager else found.plan.get_absolute_url(),
     )
