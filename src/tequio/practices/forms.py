@@ -57,6 +57,8 @@ def _join_instant(said: dict[str, Any], name: str, zone: str) -> datetime:
 class CallForm(RefusableForm):
     """All of a draft; of a public call, what a correction may change."""
 
+    NEEDED = ("guide_url",)
+
     title = forms.CharField(label=_("Title"), max_length=LONGEST_LINE)
     convener: Any = forms.ModelChoiceField(None, label=_("Who calls it"), empty_label=_("Choose one…"))
     legal_basis = ask_text(_("Legal basis"), 3, required=False)
@@ -78,6 +80,7 @@ class CallForm(RefusableForm):
     )
     guide_url = forms.URLField(
         label=_("Link to the guide"),
+        help_text=_("Needed only if you name a guide."),
         assume_scheme="https",
         max_length=500,
         required=False,

@@ -116,8 +116,14 @@ class SortForm(RefusableForm):
 class ReplyForm(SortForm):
     """The reply to a message, or why it needs none."""
 
+    NEEDED = ("reply",)
+
     reply = forms.CharField(
-        label=_("Reply given"), widget=forms.Textarea({"rows": 4}), max_length=vocab.LONGEST_TEXT, required=False
+        label=_("Reply given"),
+        help_text=_("Leave it empty only if no reply was given."),
+        widget=forms.Textarea({"rows": 4}),
+        max_length=vocab.LONGEST_TEXT,
+        required=False,
     )
     answered_at = _moment_field(
         _("When it was answered"),

@@ -29,7 +29,7 @@ class ReviewForm(RefusableForm):
 class SourcesForm(ReviewForm):
     """Files, a pasted text, or both."""
 
-    NEEDED = ("uploads", "pasted")
+    NEEDED: tuple[str, ...] = ("uploads", "pasted")
 
     uploads = FilesField(
         label=_("Files"),
@@ -57,9 +57,11 @@ class SourcesForm(ReviewForm):
 class PeriodForm(ReviewForm):
     """The days that count."""
 
+    NEEDED: tuple[str, ...] = ("starts_on", "ends_on")
+
     starts_on = forms.DateField(
         label=_("First day"),
-        help_text=_("Leave both days empty to take those of the sources."),
+        help_text=_("Leave both days empty to take those of the sources, if they name any."),
         widget=DayInput,
         required=False,
     )
@@ -75,6 +77,8 @@ class PeriodForm(ReviewForm):
 
 class ImportForm(PeriodForm, SourcesForm):
     """A new report."""
+
+    NEEDED = (*PeriodForm.NEEDED, *SourcesForm.NEEDED)
 
     field_order = ("title",)
     title = forms.CharField(label=_("Title"), max_length=vocab.LONGEST_LINE)

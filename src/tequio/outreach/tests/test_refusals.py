@@ -19,16 +19,18 @@ from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns.imports import read_copies
 from tequio.outreach.campaigns.models import Bulletin, Campaign
 from tequio.outreach.inbox import actions as inbox
-from tequio.outreach.inbox.forms import BringForm
+from tequio.outreach.inbox.forms import BringForm, ReplyForm
 from tequio.outreach.inbox.models import Message
 from tequio.outreach.inbox.vocab import Arrival
 from tequio.outreach.media.models import Appearance
 from tequio.outreach.social import actions as social
+from tequio.outreach.social.forms import ImportForm
 from tequio.outreach.social.imports import opening
 from tequio.outreach.tests.worlds import browse
 from tequio.outreach.tests.worlds_campaigns import draft
 from tequio.outreach.tests.worlds_social import YEAR
 from tequio.people.tests import worlds as people
+from tequio.web.templatetags.tequio import is_optional
 from tests.refusals import refused
 
 FIGURE = b"Impresiones: 1250\n"
@@ -159,3 +161,8 @@ def test_one_export_alone_can_hold_too_many_figures(monkeypatch: pytest.MonkeyPa
     monkeypatch.setattr(opening, "MOST_FIGURES", 1)
     with refused("“informe” is too long", "uploads"):
         opening.read_source("informe", FIGURE + b"Alcance: 900\n", "x")
+
+
+def test_what_may_be_demanded_is_not_called_optional() -> None:
+    assert [one.name for one in ImportForm(None) if is_optional(one)] == ["network"]
+    assert "reply" in ReplyForm.NEEDED

@@ -61,6 +61,8 @@ class RevisedForm(RefusableForm):
 class SheetForm(RevisedForm):
     """All that a sheet of one kind says, in Spanish."""
 
+    NEEDED: tuple[str, ...] = ("scope", "relation", "commitment", "commitment_name", "commitment_url")
+
     def __init__(self, data: Any, *, sheet: PracticeSheet, actor: Actor) -> None:
         super().__init__(data)
         self._ask_author(sheet, actor)
@@ -86,6 +88,9 @@ class SheetForm(RevisedForm):
             "commitment_name": _line_field(_("Name of the commitment, if it is not on this site")),
             "commitment_url": _address_field(_("Link to that commitment")),
         }
+        self.fields["scope"].help_text = _("Needed only if it replicates or complements a national commitment.")
+        self.fields["relation"].help_text = self.fields["scope"].help_text
+        self.fields["commitment"].help_text = _("If you chose a relation: choose it here, or write its name and link.")
         if sheet.pk:
             self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput)
             self.initial = {name: getattr(sheet, name) for name in self.fields}
@@ -111,7 +116,7 @@ class SheetForm(RevisedForm):
                 _("Or an organisation that is not in that list"), help_text=_("Never the name of a person.")
             )
             self.fields["sector"] = _choice_field(_("Sector"), Sector)
-            self.NEEDED = ("institution", "author")
+            self.NEEDED += ("institution", "author")
 
     def _ask_proactive(self, sheet: PracticeSheet, actor: Actor) -> None:
         if (exercises := queries.list_exercises(sheet.jurisdiction)) or sheet.exercises:

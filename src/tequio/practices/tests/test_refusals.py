@@ -11,6 +11,10 @@ from django.urls import reverse
 from tequio.people.tests import worlds as people
 from tequio.plans.tests import worlds as plans
 from tequio.practices.applications import actions as applying
+from tequio.practices.bank.forms import SheetForm
+from tequio.practices.bank.models import PracticeSheet
+from tequio.practices.bank.vocab import PracticeKind
+from tequio.practices.forms import CallForm
 from tequio.practices.juries import actions as seating
 from tequio.practices.juries.actions import forming
 from tequio.practices.juries.vocab import BEST_MARK
@@ -19,6 +23,7 @@ from tequio.practices.rulings.queries import read_final
 from tequio.practices.scoring import actions as scoring
 from tequio.practices.tests import worlds, worlds_bank, worlds_rulings
 from tequio.practices.tests import worlds_scoring as juries
+from tequio.web.templatetags.tequio import is_optional
 from tests.refusals import denied, refused
 
 pytestmark = pytest.mark.django_db
@@ -187,3 +192,11 @@ def test_a_ruling_rests_on_what_was_sent_and_comes_before_its_ceremony(at) -> No
     with refused("not before the ruling", "ceremony_on"):
         announce(ceremony_on=at.date() - DAY)
     assert announce(ceremony_on=at.date()).ceremony_on == at.date()
+
+
+def test_what_may_be_demanded_is_not_called_optional(db, at) -> None:
+    world = people.nuevo_leon(at)
+    sheet = PracticeSheet(jurisdiction=world.jurisdiction, kind=PracticeKind.values[0])
+    optional = {one.name for one in SheetForm(None, sheet=sheet, actor=world.coordination) if is_optional(one)}
+    assert optional & {"tags", "author", "relation", "commitment", "commitment_name", "commitment_url"} == {"tags"}
+    assert "guide_url" in CallForm.NEEDED
