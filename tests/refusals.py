@@ -4,8 +4,11 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from contextlib import contextmanager
+from typing import Any
 
 import pytest
+from django.conf import settings
+from django.test import Client
 from django.utils import translation
 
 from tequio.kit.policy import Denied, Refused
@@ -28,3 +31,15 @@ def denied(words: str) -> Iterator[None]:
         with pytest.raises(Denied) as raised:
             yield
         assert words in str(raised.value), f"denied otherwise: {raised.value}"
+
+
+def assert_barred(actor: Any, address: str, words: str) -> None:
+    """Expect a page that says, with these English words, why it cannot be done, and has no button to try it."""
+    client = Client(headers={"accept-language": "en"})
+    client.force_login(actor.user)
+    client.cookies[settings.LANGUAGE_COOKIE_NAME] = "en"
+    with translation.override("en"):
+        page = client.get(address).text.partition("<main")[2].partition("</main>")[0]
+    assert "This cannot be done yet" in page
+    assert words in page
+    assert 'type="submit"' not in page

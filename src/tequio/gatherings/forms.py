@@ -84,7 +84,7 @@ class GatheringForm(RefusableForm):
                 "on": when(gathering.on, gathering.precision)
             }
         super().__init__(*args, **kwargs)
-        self.gathering = gathering
+        self.gathering, self.question = gathering, ""
         for name in ("venue", "url"):
             self.fields[name].is_needed = True  # type: ignore[attr-defined]
         field = self.fields["convener"]
@@ -100,7 +100,13 @@ class GatheringForm(RefusableForm):
         day = self.cleaned_data.get("on")
         if self.gathering and day and (question := describe_move(self.gathering, day, now())):
             self.ask_first(question, _("Yes, change the date"))
+            self.question = question
         return self.cleaned_data
+
+    def asks_of_move(self) -> bool:
+        """Tell whether it came back with its question, which already says who will be told."""
+        errors = self.non_field_errors()  # cleaning asks the question
+        return self.question in errors
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -2,21 +2,29 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import datetime, timedelta
 
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret
 from tequio.kit.actor import Actor, System
 from tequio.kit.clock import find_day
 from tequio.kit.days import write_day
-from tequio.kit.policy import YES, Decision, no
+from tequio.kit.policy import YES, Decision, Refused, no
+from tequio.kit.row import find_holders
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
-from tequio.questionnaires.models import Questionnaire, Response, Version
+from tequio.questionnaires import conditions, queries
+from tequio.questionnaires.conditions import Fault, Trouble
+from tequio.questionnaires.models import Question, Questionnaire, Response, Section, Version
 from tequio.questionnaires.queries import Owner
-from tequio.questionnaires.vocab import UNDO_MINUTES, Audience, State
+from tequio.questionnaires.vocab import UNDO_MINUTES, Audience, Kind, State
+
+_LONGEST_QUOTE = 80
+NEEDED = _("An indicator format or an answer needs these questions, so they cannot be deleted.")
 
 
 def can_manage_questionnaires(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
@@ -152,3 +160,54 @@ def _is_theirs(actor: Actor, response: Response, token: str) -> bool:
         return secret.opens(token, response.token_hash)
     asked = response.institution
     return isinstance(actor, Officer) and asked is not None and actor.institution_id == asked.current_id
+
+
+def require_sound(
+    version: Version, *, without: Section | Question | None = None, before: Question | None = None
+) -> None:
+    """Raise Refused with the reason if a condition lacks what it needs, as the version stands or `without` a part.
+
+    `before` is a question as it was, whose words name an option that is gone.
+    """
+    sections = queries.sections_of(version)
+    known = {one.code: one for section in sections for one in section.questions.all()}
+    left = [one for one in conditions.list_parts(one for one in sections if one != without) if one != without]
+    if fault := conditions.find_fault(left):
+        changed = {before.code: before} if before else {}
+        field = {Trouble.KIND: "kind", Trouble.VALUE: "options"}.get(fault.trouble)
+        raise Refused(field if fault.leaf["code"] in changed else None, _explain_fault(fault, known | changed))
+
+
+def _explain_fault(fault: Fault, known: Mapping[str, Question]) -> str:
+    code, value = fault.leaf["code"], fault.leaf.get("value", "")
+    asked = known.get(code)
+    names = {"part": shorten_quote(fault.part), "question": shorten_quote(asked or code)}
+    if asked is None:
+        return _("The condition of “%(part)s” needs the question “%(question)s”, and there is none.") % names
+    reasons = {
+        Trouble.MISSING: _("The condition of “%(part)s” needs the question “%(question)s”."),
+        Trouble.LATER: _("The condition of “%(part)s” needs “%(question)s” to be asked before it."),
+        Trouble.KIND: _("The condition of “%(part)s” needs another kind of answer to “%(question)s”."),
+        Trouble.VALUE: _("The condition of “%(part)s” needs “%(value)s” to be a possible answer to “%(question)s”."),
+    }
+    said = reasons[fault.trouble] % (names | {"value": _name_value(asked, value)})
+    advice = _("Change that condition first.")
+    return f"{said} {advice}"
+
+
+def _name_value(question: Question, value: str) -> str:
+    if question.kind != Kind.MATRIX:
+        return question.labels.get(value, value)
+    row, _colon, option = value.partition(":")
+    return f"{question.row_labels.get(row, row)}: {question.labels.get(option, option)}"
+
+
+def shorten_quote(said: object) -> str:
+    """Return as much of a part as a refusal quotes."""
+    return Truncator(str(said)).chars(_LONGEST_QUOTE)
+
+
+def check_unused(questionnaire: Questionnaire, version: Version | None) -> None:
+    """Raise Refused while something asks with a draft, or with its version."""
+    if find_holders(questionnaire, but=Version) or (version and find_holders(version)):
+        raise Refused(None, NEEDED)

@@ -30,6 +30,7 @@ from tequio.reports.queries.documents import mark_draft
 from tequio.reports.queries.passages import Chapter, mark_figures, mark_text, read_words
 from tequio.reports.queries.reports import all_reports, offer_own_subjects, written_by
 from tequio.reports.vocab import ABOUT, LONGEST_LINE, Kind
+from tequio.tracking.vocab import NO_MILESTONE
 from tequio.web.downloads import TYPES
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.forms import RefusableForm, reason_field
@@ -228,6 +229,7 @@ class ProofForm(RefusableForm):
         offered = offered.filter(commitment=report.commitment) if report.commitment else offered
         self.edition = edition
         self.milestones = {one.public_id: one for one in offered}
+        self.obstacle = "" if self.milestones else NO_MILESTONE
         choices = _offer_things(list(self.milestones.values()))
         self.fields["milestone"] = forms.ChoiceField(label=_("Milestone"), choices=choices)
         if any(one.target for one in self.milestones.values()):

@@ -187,3 +187,6 @@ LATE_UNREPORTED_FIELD = column(
     "Its date passed and nobody reported on what was due; the other columns count it as late",
     heading=("Pasó su fecha, sin informe", "Past its date, no report"),
 )
+
+
+NO_MILESTONE = _("No milestone of a published commitment can take this from you as evidence.")

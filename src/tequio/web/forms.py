@@ -69,6 +69,16 @@ def showing_refusals(request: HttpRequest) -> ShownRefusals:
     return ShownRefusals(lambda refusal: messages.error(request, refusal.reason))
 
 
+def read_obstacle(request: HttpRequest, check: Callable[[], object]) -> str:
+    """Return what a check refuses, for a page to say instead of its button. What is sent, its action refuses."""
+    try:
+        if request.method != "POST":
+            check()
+    except Refused as refusal:
+        return str(refusal.reason)
+    return ""
+
+
 class RefusableForm(forms.Form):
     """A form that shows what an action refused, beside its field, or above them all if it has none here."""
 

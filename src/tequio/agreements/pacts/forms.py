@@ -20,6 +20,7 @@ from tequio.people.models import Institution, Jurisdiction, Office
 from tequio.people.vocab import OrganisationState, Sector
 from tequio.plans.models import Milestone
 from tequio.tracking.policies import can_submit_evidence
+from tequio.tracking.vocab import NO_MILESTONE
 from tequio.web.fields import NumberField
 from tequio.web.forms import RefusableForm, ValuesForm, reason_field
 
@@ -230,7 +231,9 @@ class BackingForm(RefusableForm):
         super().__init__(data)
         self.pact, self.actor, offered = pact, actor, reading.milestones_to_back(pact)
         _offer_rows(self.fields["milestone"], offered)
-        if not offered.exclude(target=None).exists():
+        targets = list(offered.values_list("target", flat=True))
+        self.obstacle = "" if targets else NO_MILESTONE
+        if all(one is None for one in targets):
             del self.fields["value"]
 
     def clean_milestone(self) -> Milestone:

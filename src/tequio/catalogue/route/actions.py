@@ -13,10 +13,11 @@ from tequio.catalogue.actions.shelving import lock_dataset
 from tequio.catalogue.models import Dataset
 from tequio.catalogue.policies.datasets import can_change_dataset
 from tequio.catalogue.route import events, policies
+from tequio.catalogue.route.checks import check_room
 from tequio.catalogue.route.models import RouteMark, RouteStep
 from tequio.catalogue.route.queries.progress import Station
 from tequio.catalogue.route.queries.routes import find_route, steps_of
-from tequio.catalogue.route.vocab import CRITERIA, MOST_OWN_STEPS, Seen
+from tequio.catalogue.route.vocab import CRITERIA, Seen
 from tequio.kit.actor import Actor
 from tequio.kit.event import json_value
 from tequio.kit.locking import lock_row
@@ -43,8 +44,8 @@ def save_step(
     steps = {one.code: one for one in steps_of(jurisdiction)}
     if code and code not in steps:
         raise Refused(None, _GONE)
-    if not code and len(steps) - len(Seen) >= MOST_OWN_STEPS:
-        raise Refused(None, _("You can add up to %(most)s steps: remove one first.") % {"most": MOST_OWN_STEPS})
+    if not code:
+        check_room(len(steps))
     step = steps.pop(code) if code else RouteStep(jurisdiction=jurisdiction)
     before = _describe_step(step)
     _fill_step(step, values)

@@ -31,6 +31,7 @@ from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import duties_of
 from tequio.people.tests import worlds as places
+from tests.refusals import assert_barred
 
 AT = datetime(2024, 6, 24, 18, 0, tzinfo=UTC)
 MORE = worlds.REQUESTS + "A-007,2023-06-01,Salud,Mujer,3\n"
@@ -190,6 +191,7 @@ def test_a_place_rewords_steps_but_cannot_let_personal_data_pass(world: SimpleNa
         add_step(world, AT, title=f"Paso {number}")
     with pytest.raises(Refused):
         add_step(world, AT)
+    assert_barred(world.coordination, f"{steps}nuevo/", "remove one first")
 
 
 @pytest.mark.postgres

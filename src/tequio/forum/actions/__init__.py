@@ -12,7 +12,12 @@ from tequio.forum.actions.bodies import (
 from tequio.forum.actions.holders import correct_holder, renew_term, seat_holder, vacate_seat
 from tequio.forum.actions.passing import pass_on_seat, pass_on_secretariat
 from tequio.forum.actions.seats import add_seat, change_seat, delete_seat
-from tequio.forum.actions.substitutes import confirm_holder, nominate_substitute, reopen_nomination, withdraw_nomination
+from tequio.forum.actions.substitutes import (
+    confirm_holder,
+    nominate_substitute,
+    reopen_nomination,
+    withdraw_nomination,
+)
 
 __all__ = [
     "pass_on_secretariat",

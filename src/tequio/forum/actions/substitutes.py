@@ -13,6 +13,7 @@ from tequio.formalities.correspondence.models import Letter
 from tequio.forum import events, policies
 from tequio.forum.actions._seating import end_term, fill_holder, take_place
 from tequio.forum.actions._writing import lock_holder, lock_seat, state_holder
+from tequio.forum.checks import check_seat_stands
 from tequio.forum.models import Holder, Seat
 from tequio.forum.vocab import Capacity, HolderState
 from tequio.kit.actor import Actor
@@ -28,9 +29,8 @@ def nominate_substitute(*, seat: Seat, letter: Letter, values: Mapping[str, Any]
     """
     seat = lock_seat(seat)
     require(policies.can_name_substitute(actor, seat, at))
-    place, holders = seat.body.jurisdiction, list(seat.holders.filter(ended_at=None))
-    if seat.ends_on and seat.ends_on < place.day_of(at):
-        raise Refused(None, _("This seat was no longer part of the body on that day."))
+    check_seat_stands(seat, at)
+    holders = list(seat.holders.filter(ended_at=None))
     if any(one.letter_id == letter.pk and one.capacity == Capacity.SUBSTITUTE for one in holders):
         raise Refused("letter", _("This letter already names the substitute of this seat."))
     if any(one.is_waiting and (one.named_on or date.min) > (letter.dated_on or date.max) for one in holders):

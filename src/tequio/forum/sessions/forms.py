@@ -16,11 +16,12 @@ from tequio.forum.sessions import queries
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import COLUMNS, LONGEST_ITEM, USUAL_MINUTES, SessionKind, SessionMode
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE
-from tequio.kit.days import write_digits
+from tequio.kit.days import write_day, write_digits
 from tequio.kit.ordinal import MOST
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.forms import RefusableForm, reason_field
 
+_FAR_DAYS = 31
 _HOURS = ("%H:%M", "%H:%M:%S", "%H.%M", "%H")
 # What the next session of a body is offered from its last one.
 _USUAL = ("minutes", "mode", "venue", "room", "street", "accessibility")
@@ -105,6 +106,15 @@ class SessionForm(RefusableForm):
             self.fields["reason"] = reason_field()
         if session and session.called_at:
             self.fields["short_notice"] = _short_notice_field(required=False)
+        self.called_for = session.on if session and session.called_at else None
+
+    def clean(self) -> None:
+        """Ask before a session that was called is put off by more than a month: its members are told at once."""
+        day, old = self.cleaned_data.get("on"), self.called_for
+        if day and old and (days := (day - old).days) > _FAR_DAYS:
+            asked = _("Until now: %(old)s. New date: %(new)s, %(n)s days later. Members get the call again.")
+            said = {"old": write_day(old), "new": write_day(day), "n": f"{days:,}"}
+            self.ask_first(asked % said, _("Yes, change the date"))
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -15,7 +15,7 @@ from tequio.forum.tests.worlds_bodies import draft_body, letter, nominate, seate
 from tequio.forum.tests.worlds_calling import drafted
 from tequio.people.tests import worlds as people
 from tequio.plans.tests import worlds as plans
-from tests.refusals import refused
+from tests.refusals import assert_barred, refused
 
 DAY = timedelta(days=1)
 
@@ -106,6 +106,7 @@ def test_nobody_takes_a_seat_after_its_last_day(world, at):
         actions.seat_holder(seat=seat, values={"title": "Dirección"}, **world.who)
     with refused("no longer part of the body"):
         nominate(world, seat, at)
+    assert_barred(world.coordination, seat.address("nominate_substitute"), "no longer part of the body")
 
 
 def test_a_holder_is_seated_on_possible_days_and_corrected_with_a_reason(world, at):

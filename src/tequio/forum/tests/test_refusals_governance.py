@@ -19,7 +19,7 @@ from tequio.forum.tests.worlds_bodies import draft_body, seated
 from tequio.forum.tests.worlds_calling import convened
 from tequio.forum.tests.worlds_governance import begin_reform, draft_rules, name_contact, propose_rules, rotate
 from tequio.people.tests import worlds as people
-from tests.refusals import denied, refused
+from tests.refusals import assert_barred, denied, refused
 
 APPEAL = {"title": "Súmate", "text": "Buscamos grupos."}
 
@@ -44,6 +44,7 @@ def test_a_body_in_draft_publishes_nothing_and_one_without_seats_neither_signs_n
     charters.CHARTER_WORKFLOW.publish(item=rules, **world.who)
     with refused("no seat has a titular"):
         charters.ask_signatures(charter=rules, **world.who)
+    assert_barred(world.coordination, rules.address("ask_signatures"), "no seat has a titular")
     with refused("seats that this body has", "seats"):
         rotate(world, at)
 

@@ -10,6 +10,7 @@ from tequio.formalities.tests.test_signing import enter
 from tequio.forum.acts import actions as acts
 from tequio.forum.followup import actions as followup
 from tequio.forum.sessions import actions as sessions
+from tequio.forum.sessions.forms import SessionForm
 from tequio.forum.tests import halls, worlds
 from tequio.forum.tests.worlds_acts import upload
 from tequio.forum.tests.worlds_floor import held, noting
@@ -94,3 +95,12 @@ def test_corrects_the_words_of_its_own_note_and_the_page_says_so(w):
         True,
         True,
     ]
+
+
+def test_is_asked_before_a_called_session_is_put_off_by_months(w):
+    session = worlds.called(w, AT + 5 * DAY)
+    said = SessionForm(None, body=w.body, session=session).initial | {"revision": session.revision, "reason": "Llueve."}
+    near, far = (SessionForm(said | {"on": session.on + n * DAY}, body=w.body, session=session) for n in (7, 90))
+    assert (near.is_valid(), far.is_valid()) == (True, False)
+    assert "90 " in far.non_field_errors()[0]
+    assert SessionForm(far.data | {next(iter(far.fields)): "on"}, body=w.body, session=session).is_valid()

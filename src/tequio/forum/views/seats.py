@@ -17,6 +17,7 @@ from django.views.decorators.http import require_safe
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.queries import offer_letters
 from tequio.forum import actions, forms, policies, queries
+from tequio.forum.checks import check_seat_stands
 from tequio.forum.models import Holder, Seat
 from tequio.forum.queries import members
 from tequio.forum.views.bodies import link_body
@@ -26,7 +27,7 @@ from tequio.kit.part import keep_used
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
-from tequio.web.forms import RefusableForm, WithdrawalForm, posted
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted, read_obstacle
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
@@ -107,6 +108,7 @@ def nominate_substitute(request: Request, public_id: str) -> HttpResponse:
         forms.NominationForm(posted(request), seat=seat, letters=_offer_letters(request)),
         partial(actions.nominate_substitute, seat=seat),
         title=_("Name a substitute"),
+        obstacle=read_obstacle(request, lambda: check_seat_stands(seat, now())),
         lede=_("It takes effect when the body takes note in a session. Until then, the earlier substitute stays."),
         links=keep_used([Link(_("If the letter is not among these, register it first"), letters)]),
         back=_link_seat(seat),

@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings import events, policies, queries
 from tequio.gatherings.actions._writing import correction_event, fill_gathering, lock_gathering, note_change
+from tequio.gatherings.checks import NOTED
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import Presence, State
 from tequio.kit.actor import Actor
@@ -93,9 +94,7 @@ def delete_gathering(*, gathering: Gathering, actor: Actor, at: datetime) -> Non
         with transaction.atomic():
             gathering.delete()
     except models.ProtectedError:
-        raise Refused(
-            None, _("It is noted as a session about a commitment: take that back on the commitment’s page first.")
-        ) from None
+        raise Refused(None, NOTED) from None
     trace = events.GatheringDeleted(tenant=place, subject=urn, before={"title": gathering.title})
     audit(trace, actor=actor, at=at)
 

@@ -14,8 +14,9 @@ from tequio.gatherings.actions._writing import lock_gathering
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.policies import can_edit_gathering
 from tequio.gatherings.tables import events, policies, queries
+from tequio.gatherings.tables.checks import check_room
 from tequio.gatherings.tables.models import Table
-from tequio.gatherings.tables.vocab import LONGEST_TEXT, MOST_TABLES, TEXTS
+from tequio.gatherings.tables.vocab import LONGEST_TEXT, TEXTS
 from tequio.gatherings.vocab import LONGEST_TITLE
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
@@ -31,8 +32,7 @@ def add_table(*, gathering: Gathering, values: Mapping[str, Any], actor: Actor, 
     """Write down the next table of a gathering, private until it is published. Raises Refused without a new theme."""
     gathering = lock_gathering(gathering, None)
     require(can_edit_gathering(actor, gathering))
-    if gathering.tables.count() >= MOST_TABLES:
-        raise Refused(None, _("An event has at most %(most)s tables.") % {"most": MOST_TABLES})
+    check_room(gathering)
     table = Table(gathering=gathering, number=(gathering.tables.aggregate(last=Max("number"))["last"] or 0) + 1)
     _fill_table(table, values)
     table.save()

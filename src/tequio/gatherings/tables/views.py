@@ -14,6 +14,7 @@ from django.views.decorators.http import require_POST, require_safe
 from tequio.gatherings.policies import can_edit_gathering
 from tequio.gatherings.queries import find_gathering
 from tequio.gatherings.tables import actions, policies, queries
+from tequio.gatherings.tables.checks import check_room
 from tequio.gatherings.tables.forms import TableForm
 from tequio.kit import clock
 from tequio.kit.approval import find_approval
@@ -21,7 +22,7 @@ from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted, showing_refusals
+from tequio.web.forms import RefusableForm, posted, read_obstacle, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
@@ -78,6 +79,7 @@ def add_table(request: Request, public_id: str) -> HttpResponse:
         TableForm(posted(request)),
         partial(actions.add_table, gathering=gathering),
         title=_("Add a table"),
+        obstacle=read_obstacle(request, lambda: check_room(gathering)),
         lede=_("Its theme is enough for now. It stays private until you publish it."),
         back=Link(gathering, gathering.get_absolute_url()),
         done=_("It was written down."),

@@ -19,7 +19,7 @@ from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
 from tequio.people.actions import add_institution, create_jurisdiction
 from tequio.people.tests import worlds as people
-from tests.refusals import denied, refused
+from tests.refusals import assert_barred, denied, refused
 
 DAY = timedelta(days=1)
 
@@ -92,7 +92,7 @@ def test_a_recommendation_has_its_words_an_owner_here_and_an_outcome(world: Any,
 def test_a_table_needs_a_theme_room_and_a_public_gathering(
     world: Any, at: datetime, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    monkeypatch.setattr(tables, "MOST_TABLES", 1)
+    monkeypatch.setattr("tequio.gatherings.tables.checks.MOST_TABLES", 1)
     add = partial(tables.add_table, gathering=worlds.session(world, at), **world.by)
     for theme, words in ((" ", "Write something"), ("a" * 251, "to 250 characters")):
         with refused(words, "theme"):
@@ -100,6 +100,8 @@ def test_a_table_needs_a_theme_room_and_a_public_gathering(
     made = add(values={"theme": "a" * 250})
     with refused("at most 1 tables"):
         add(values={"theme": "Agua"})
+    here = [world.jurisdiction.slug, made.gathering.public_id]
+    assert_barred(world.coordination, reverse("gatherings:add_table", args=here), "at most 1 tables")
     with denied("Announce or report the event first"):
         tables.publish_table(table=made, **world.by)
     tables.remove_table(table=made, **world.by)
@@ -158,3 +160,13 @@ def test_a_list_whose_names_were_erased_stays_as_it_is(world: Any, at: datetime)
         erase()
     with refused("erased already"):
         offer(world, met, at + DAY, places=6)
+
+
+def test_the_question_about_another_date_says_once_who_is_told(world: Any, at: datetime, monkeypatch: Any) -> None:
+    met, client = forum(world, at), browser(world.coordination)
+    monkeypatch.setattr("tequio.gatherings.queries.count_audience", lambda _met: 3)
+    address = reverse("gatherings:edit", args=[world.jurisdiction.slug, met.public_id])
+    said = {"kind": met.kind, "title": met.title, "revision": met.revision, "reason": "Llueve."}
+    with clock.frozen(at):
+        pages = client.get(address), client.post(address, said | {"on": f"{met.on + timedelta(days=9):%d/%m/%Y}"})
+    assert [one.text.count("Se avisará por correo a 3") for one in pages] == [1, 1]

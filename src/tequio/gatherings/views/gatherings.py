@@ -14,6 +14,7 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from tequio.gatherings import actions, exports, forms, policies, queries
+from tequio.gatherings.checks import check_unused
 from tequio.gatherings.lists import GATHERINGS
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries.process import describe_process
@@ -23,7 +24,7 @@ from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import WithdrawalForm, posted, showing_refusals
+from tequio.web.forms import WithdrawalForm, posted, read_obstacle, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
@@ -118,7 +119,7 @@ def edit(request: Request, public_id: str) -> HttpResponse:
         return redirect(host.edit_url)
     form = forms.GatheringForm(posted(request), jurisdiction=request.jurisdiction, gathering=found)
     save, back = partial(actions.change_gathering, gathering=found), Link(found, found.get_absolute_url())
-    told = queries.warn_of_mails(found, clock.now())
+    told = [] if form.asks_of_move() else queries.warn_of_mails(found, clock.now())
     return answer_form(
         request, form, save, title=found.title, warnings=told, back=back, done=_("It was saved."), then=redirect
     )
@@ -130,7 +131,9 @@ def delete(request: Request, public_id: str) -> HttpResponse:
     found = _find_gathering(request, public_id)
     require(policies.can_delete_gathering(request.actor, found))
     back, then = Link(found, found.get_absolute_url()), GATHERINGS.link(request).url
-    return ask_to_delete(request, partial(actions.delete_gathering, gathering=found), name=found, back=back, then=then)
+    save = partial(actions.delete_gathering, gathering=found)
+    obstacle = read_obstacle(request, lambda: check_unused(found))
+    return ask_to_delete(request, save, name=found, back=back, then=then, obstacle=obstacle)
 
 
 @login_required

@@ -13,11 +13,11 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.month import Precision
-from tequio.kit.part import leads_on
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.lab.models import Work
 from tequio.lab.pilots import events, policies
+from tequio.lab.pilots.checks import check_evaluations_used
 from tequio.lab.pilots.models import Handover, Pilot
 from tequio.lab.pilots.queries.telling import milestones_to_join
 from tequio.lab.pilots.vocab import Answer
@@ -59,13 +59,12 @@ def evaluate_pilot(
     """Open an evaluation of a pilot under a commitment, where it is scored and published as every other."""
     pilot = lock_work(pilot)
     require(policies.can_evaluate_pilot(actor, pilot))
+    check_evaluations_used(pilot)
     with translation.override(settings.LANGUAGE_CODE):
         title = _("Evaluation of the pilot “%(name)s”") % {"name": pilot}
     values = {"title": title, "thing": pilot.title, "starts_on": pilot.jurisdiction.day_of(at), "ends_on": ends_on}
     rows = [{"name": one} for one in criteria]
     made = evaluations.draft_evaluation(commitment=commitment, values=values, criteria=rows, actor=actor, at=at)
-    if not leads_on(made.get_absolute_url()):
-        raise Refused(None, _("Evaluations are not used here: turn on that part of the site first."))
     pilot.evaluation = evaluations.WORKFLOW.publish(item=made, actor=actor, at=at)
     record(events.PilotPutToEvaluation(**_save_and_cite(pilot), evaluation=made.urn), actor=actor, at=at)
     return pilot

@@ -29,6 +29,7 @@ from tequio.lab.queries import published_works
 from tequio.lab.vocab import LONGEST_LINE, LONGEST_SUMMARY, State
 from tequio.plans import queries as plans
 from tequio.tracking.queries import answered_by
+from tequio.tracking.vocab import NO_MILESTONE
 from tequio.web.fields import DayInput, NumberField, list_box
 from tequio.web.forms import RefusableForm
 from tequio.web.ways import Link
@@ -256,7 +257,9 @@ class ProofForm(RefusableForm):
 
     def __init__(self, data: Any, *, actor: Actor, kind: str) -> None:
         own = answered_by(actor).order_by("commitment_id", "order", "pk")
-        super().__init__(data, initial={"milestone": own.filter(means__kind=kind).first()})
+        suggested = own.filter(means__kind=kind).first()
+        super().__init__(data, initial={"milestone": suggested})
+        self.obstacle = "" if suggested or own.exists() else NO_MILESTONE
         self.fields["milestone"] = _ask_row(_("Milestone"), own)
         self.fields["licence"] = forms.ChoiceField(label=_("Licence"), choices=Licence.choices)
         if own.exclude(target=None).exists():

@@ -16,6 +16,7 @@ from tequio.kit.policy import require
 from tequio.lab.models import Work
 from tequio.lab.pilots import actions, exports, forms, policies
 from tequio.lab.pilots.answering import link_work
+from tequio.lab.pilots.checks import check_evaluations_used
 from tequio.lab.pilots.models import Handover, Pilot, PilotReport, Prototype
 from tequio.lab.pilots.queries.telling import describe_proof
 from tequio.lab.queries import find_work
@@ -23,7 +24,7 @@ from tequio.lab.vocab import State
 from tequio.people.queries import Request
 from tequio.tracking.actions import submit_evidence
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, WithdrawalForm, posted
+from tequio.web.forms import RefusableForm, WithdrawalForm, posted, read_obstacle
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
@@ -80,6 +81,7 @@ def evaluate_pilot(request: Request, public_id: str) -> HttpResponse:
         forms.EvaluatingForm(posted(request), pilot=pilot),
         partial(actions.evaluate_pilot, pilot=pilot),
         title=_("Open its evaluation"),
+        obstacle=read_obstacle(request, lambda: check_evaluations_used(pilot)),
         lede=_("Three sectors or more must score it before it is handed over. Once open, its criteria do not change."),
         button=_("Open the evaluation"),
         back=link_work(pilot),
@@ -131,12 +133,14 @@ def offer_proof(request: Request, public_id: str) -> HttpResponse:
         raise Http404
     require(policies.can_offer_proof(request.actor, work))
     piece = describe_proof(work)
+    form = forms.ProofForm(posted(request), actor=request.actor, kind=piece["kind"])
     return answer_form(
         request,
-        forms.ProofForm(posted(request), actor=request.actor, kind=piece["kind"]),
+        form,
         partial(submit_evidence, **piece),
         title=_("Hand it in as evidence"),
         lede=work,
+        obstacle=form.obstacle,
         button=_("Hand it in as evidence"),
         back=link_work(work),
         done=_("The evidence was handed in. Somebody of another institution will review it."),

@@ -35,7 +35,7 @@ from tequio.people.actions import add_institution
 from tequio.people.actions.places import choose_parts
 from tequio.people.tests import worlds as people
 from tequio.web.problems import Unavailable
-from tests.refusals import denied, refused
+from tests.refusals import assert_barred, denied, refused
 
 pytestmark = pytest.mark.django_db
 
@@ -111,6 +111,8 @@ def test_an_evaluation_needs_short_criteria_a_day_to_come_and_a_place_that_evalu
     choose_parts(jurisdiction=world.jurisdiction, used=used, actor=world.coordination, at=at)
     with refused("Evaluations are not used here"):
         worlds_pilots.evaluate(world, at)
+    address = reverse("lab:evaluate_pilot", args=[world.jurisdiction.slug, world.pilot.public_id])
+    assert_barred(world.coordination, address, "Evaluations are not used here")
 
 
 def test_a_pilot_is_offered_to_whoever_can_answer_and_adopted_for_a_day_to_come(at) -> None:

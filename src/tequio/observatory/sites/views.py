@@ -22,13 +22,14 @@ from tequio.kit.policy import require
 from tequio.observatory.models import ObservedSite
 from tequio.observatory.policies import can_keep_observatory
 from tequio.observatory.sites import actions, forms, queries
+from tequio.observatory.sites.checks import check_room
 from tequio.observatory.sites.lists import SITES
 from tequio.observatory.sites.models import SharedList
 from tequio.observatory.sites.vocab import BADGES, MEANINGS, OVERDUE
 from tequio.observatory.vocab import SiteStanding
 from tequio.people.queries import Request
 from tequio.web.downloads import answer_file
-from tequio.web.forms import posted
+from tequio.web.forms import posted, read_obstacle
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
@@ -137,6 +138,7 @@ def add_site(request: Request) -> HttpResponse:
         forms.NewSiteForm(posted(request)),
         partial(actions.add_site, place=request.jurisdiction),
         title=_("Add a site"),
+        obstacle=read_obstacle(request, check_room),
         lede=_("Any Tequio site, this one too. Its name and whatever is found on it are public at once."),
         button=_("Add the site"),
         back=SITES.link(request),

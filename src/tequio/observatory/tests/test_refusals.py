@@ -6,6 +6,7 @@ from functools import partial
 from io import BytesIO
 
 import pytest
+from django.urls import reverse
 
 from tequio.files.tests.conftest import folder
 from tequio.kit.actor import SYSTEM
@@ -22,7 +23,7 @@ from tequio.people.tests import worlds
 from tequio.record import keeper
 from tequio.tlog.note import COSIGNATURE, SigningKey
 from tequio.tlog.tests.loopback import answering, saying
-from tests.refusals import refused
+from tests.refusals import assert_barred, refused
 
 __all__ = ["folder"]
 
@@ -50,7 +51,7 @@ def test_a_source_is_not_published_without_its_name_its_credit_and_its_places(wo
 
 
 def test_a_site_is_read_once_and_while_there_is_room(world, monkeypatch) -> None:
-    monkeypatch.setattr(choosing, "MOST_SITES", 1)
+    monkeypatch.setattr("tequio.observatory.sites.checks.MOST_SITES", 1)
     add = partial(choosing.add_site, place=world.jurisdiction, **world.by)
     with refused("has the address “otro”"):
         observe_site("otro", FAR, "", is_private=False)
@@ -59,6 +60,7 @@ def test_a_site_is_read_once_and_while_there_is_room(world, monkeypatch) -> None
         add(address=f"{FAR}/jal/")
     with refused("already reads 1 sites"):
         add(address="https://otro.example")
+    assert_barred(world.coordination, reverse("observatory:add_site", args=["nl"]), "already reads 1 sites")
 
     choosing.retire_site(site=site, reason="Cerró su portal.", **world.by)
     add(address="https://otro.example")

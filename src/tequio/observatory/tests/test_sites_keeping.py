@@ -196,7 +196,7 @@ def test_each_place_has_its_own_days_and_lists_which_are_read_hourly(world, at, 
     assert [queries.read_still_days(one) for one in (world.elsewhere, world.jurisdiction)] == [90, 30]
     assert [keep(world.site, Survey(), at + days * DAY).standing for days in (30, 31)] == ["sound", "still"]
     put(world.elsewhere, unused_parts=["observatory"])
-    monkeypatch.setattr(choosing, "MOST_SITES", 3)
+    monkeypatch.setattr("tequio.observatory.sites.checks.MOST_SITES", 3)
     monkeypatch.setattr(
         tasks, "_fetch_list", fetch := Mock(return_value=([Named(URL), Named("https://b.example")], [4], ""))
     )

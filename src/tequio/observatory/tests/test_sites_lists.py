@@ -63,7 +63,7 @@ def test_a_list_adds_sites_and_neither_removes_nor_revives_any(db, at, web, clie
     assert read_shared_list(client.get("/nl/observatorio/sitios.csv").content) == (SITES, [])
     choosing.retire_site(site=ObservedSite.objects.get(name="León"), reason="Es de prueba.", **who)
     assert read_shared_list(client.get("/nl/observatorio/sitios.csv").content) == (SITES[:1], [])
-    monkeypatch.setattr(choosing, "MOST_SITES", 2)
+    monkeypatch.setattr("tequio.observatory.sites.checks.MOST_SITES", 2)
     assert read("http://leon.example\nc.example\nd.example") == "full"
     assert read("<p>e.example</p>", "text/html") == "unreadable"
     standings = dict(ObservedSite.objects.values_list("name", "standing"))

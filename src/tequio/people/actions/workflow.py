@@ -6,13 +6,11 @@ from collections.abc import Iterable, Mapping
 from copy import copy
 from dataclasses import fields
 from datetime import datetime
-from functools import reduce
-from operator import or_
 from typing import Any, ClassVar, Generic, TypeVar
 
 from django.conf import settings
 from django.db import transaction
-from django.db.models import PROTECT, Exists, ProtectedError
+from django.db.models import ProtectedError
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -21,6 +19,7 @@ from tequio.kit.canonical import hash_text
 from tequio.kit.event import Event, Fact, Trace
 from tequio.kit.policy import YES, Decision, Refused, no, require
 from tequio.kit.reason import take_reason
+from tequio.kit.row import find_holders
 from tequio.people.models import Jurisdiction, Publishable, refuse_deletion
 from tequio.people.policies import coordinates
 from tequio.people.vocab import Publicity
@@ -131,13 +130,7 @@ class Workflow(Generic[T]):
 
     def check_unused(self, item: T) -> None:
         """Raise Refused while something else belongs to it. Its page says so instead of offering to delete it."""
-        links: list[Any] = [one for one in item._meta.get_fields(include_hidden=True) if one.auto_created]
-        holders = [
-            one.related_model._base_manager.filter(**{one.remote_field.name: item})
-            for one in links
-            if getattr(one, "on_delete", None) is PROTECT
-        ]
-        if holders and type(item)._base_manager.filter(reduce(or_, map(Exists, holders)), pk=item.pk).exists():
+        if holders := find_holders(item):
             raise refuse_deletion(ProtectedError("", {one for rows in holders for one in rows[:1]}))
 
     def find_obstacle(self, item: T, step: str, at: datetime) -> str:

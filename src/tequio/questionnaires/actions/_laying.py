@@ -16,6 +16,7 @@ from tequio.questionnaires import checks
 from tequio.questionnaires.actions import _conditions, _wording
 from tequio.questionnaires.document import LATER_QUESTION_FIELDS, LATER_SECTION_FIELDS, QUESTION_FIELDS, SECTION_FIELDS
 from tequio.questionnaires.models import Question, Section, Version
+from tequio.questionnaires.policies import require_sound
 from tequio.questionnaires.vocab import (
     CHOICES,
     MOST_DECIMALS,
@@ -47,7 +48,7 @@ def create_sections(version: Version, sections: Iterable[Mapping[str, Any]]) -> 
             has_conditions |= bool(question.shown_if)
         has_conditions |= bool(section.shown_if)
     if has_conditions:
-        _conditions.require_sound(version)
+        require_sound(version)
 
 
 def fill_section(section: Section, values: Mapping[str, Any]) -> None:

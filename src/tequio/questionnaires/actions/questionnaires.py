@@ -24,6 +24,7 @@ from tequio.questionnaires.events import (
     SurveyClosed,
 )
 from tequio.questionnaires.models import Questionnaire, Response, Version
+from tequio.questionnaires.policies import NEEDED
 from tequio.questionnaires.vocab import LEAST_RETENTION, MOST_RETENTION, RETENTION_DAYS, Audience, Naming, State
 from tequio.record.actions import audit, record
 
@@ -99,9 +100,7 @@ def delete_questionnaire(*, questionnaire: Questionnaire, actor: Actor, at: date
             questionnaire.versions.all().delete()
             questionnaire.delete()
     except models.ProtectedError:
-        raise Refused(
-            None, _("An indicator format or an answer needs these questions, so they cannot be deleted.")
-        ) from None
+        raise Refused(None, NEEDED) from None
     trace = QuestionnaireDeleted(tenant=place, subject=urn, before=_questionnaire_values(questionnaire))
     audit(trace, actor=actor, at=at)
 

@@ -15,9 +15,10 @@ from tequio.kit.actor import Actor
 from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.questionnaires import policies
-from tequio.questionnaires.actions import _conditions, _laying
+from tequio.questionnaires.actions import _laying
 from tequio.questionnaires.events import QuestionsChanged
 from tequio.questionnaires.models import Question, Section, Version
+from tequio.questionnaires.policies import require_sound
 from tequio.record.actions import audit
 
 
@@ -36,7 +37,7 @@ def save_section(
     _laying.fill_section(section, values)
     section.save()
     if "shown_if" in values:
-        _conditions.require_sound(version)
+        require_sound(version)
     audit(describe_change(version, section.title), actor=actor, at=at)
     return section
 
@@ -46,7 +47,7 @@ def remove_section(*, section: Section, actor: Actor, at: datetime) -> None:
     """Remove a section with its questions; raise Refused while a condition elsewhere needs one of them."""
     version = lock_version(section.version)
     require(policies.can_edit_version(actor, version))
-    _conditions.require_sound(version, without=section)
+    require_sound(version, without=section)
     Section.objects.filter(pk=section.pk, version=version).delete()
     audit(describe_change(version, section.title), actor=actor, at=at)
 
@@ -57,7 +58,7 @@ def move_section(*, section: Section, place: int, actor: Actor, at: datetime) ->
     version = lock_version(section.version)
     require(policies.can_edit_version(actor, version))
     _move_row(list(version.sections.order_by("order", "pk")), section, place)
-    _conditions.require_sound(version)
+    require_sound(version)
     audit(describe_change(version, section.title), actor=actor, at=at)
 
 
@@ -79,7 +80,7 @@ def save_question(
     _laying.fill_question(question, values)
     question.save()
     if before is not None or question.shown_if:
-        _conditions.require_sound(version, before=before)
+        require_sound(version, before=before)
     audit(describe_change(version, question.text), actor=actor, at=at)
     return question
 
@@ -89,7 +90,7 @@ def remove_question(*, question: Question, actor: Actor, at: datetime) -> None:
     """Remove a question; raise Refused while a condition needs it."""
     version = lock_version(question.version)
     require(policies.can_edit_version(actor, version))
-    _conditions.require_sound(version, without=question)
+    require_sound(version, without=question)
     Question.objects.filter(pk=question.pk, version=version).delete()
     audit(describe_change(version, question.text), actor=actor, at=at)
 
@@ -100,7 +101,7 @@ def move_question(*, question: Question, place: int, actor: Actor, at: datetime)
     version = lock_version(question.version)
     require(policies.can_edit_version(actor, version))
     _move_row(list(question.section.questions.order_by("order", "pk")), question, place)
-    _conditions.require_sound(version)
+    require_sound(version)
     audit(describe_change(version, question.text), actor=actor, at=at)
 
 

@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 import pytest
+from django.urls import reverse
 from django.utils import translation
 
 from tequio.people.models import Population
@@ -17,7 +18,7 @@ from tequio.questionnaires.tests import worlds
 from tequio.questionnaires.tests.worlds_answering import address_of, open_survey
 from tequio.questionnaires.tests.worlds_results import NEEDS, crowd, survey
 from tequio.questionnaires.tests.worlds_xlsform import workbook
-from tests.refusals import refused
+from tests.refusals import assert_barred, refused
 
 QUESTION = {"code": "age", "kind": "number", "text": "¿Qué edad tienes?"}
 SHEET = "type|name|label\ntext|wish|¿Qué falta?"
@@ -84,6 +85,8 @@ def test_a_draft_is_not_closed_or_reopened_nor_deleted_while_it_is_needed(world:
     crowd(made.versions.get(), at, [{}])  # in place of an indicator format, which is of a higher layer
     with refused("needs these questions"):
         actions.delete_questionnaire(**by)
+    address = reverse("questionnaires:delete", args=[world.jurisdiction.slug, made.public_id])
+    assert_barred(world.coordination, address, "needs these questions")
 
 
 def test_the_rules_of_a_place_let_people_answer_and_hide_small_groups(world: Any, at: datetime) -> None:

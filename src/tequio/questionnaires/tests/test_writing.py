@@ -22,7 +22,7 @@ from tequio.questionnaires.tests.worlds_answering import (
 from tequio.questionnaires.tests.worlds_kinds import LANGUAGES, options, rule
 from tequio.questionnaires.tests.worlds_results import NEEDS, QUESTIONS, crowd, survey
 from tequio.record import queries as record
-from tests.refusals import denied, refused
+from tests.refusals import assert_barred, denied, refused
 
 
 def fill(**values: Any) -> Question:
@@ -70,6 +70,8 @@ def test_an_option_keeps_its_code_when_its_case_is_mended() -> None:
 def test_no_step_leaves_a_condition_without_what_it_needs(here: Any, at: datetime) -> None:
     version = worlds_kinds.draft(here, at)
     (use, water), asked = version.sections.all(), {one.code: one for one in version.questions.all()}
+    keys = [here.jurisdiction.slug, version.questionnaire.public_id, "pregunta", asked["ease"].pk]
+    assert_barred(here.coordination, reverse("questionnaires:remove", args=keys), "needs the question")
     save, ahead = partial(actions.save_question, section=use), {"shown_if": rule("where", "answered")}
     for act, words, field in (
         (partial(actions.remove_question, question=asked["ease"]), "needs the question", None),

@@ -21,8 +21,9 @@ from tequio.questionnaires.forms import PlaceForm, QuestionForm, QuestionnaireFo
 from tequio.questionnaires.forms.saying import quote_questions
 from tequio.questionnaires.lists import QUESTIONNAIRES
 from tequio.questionnaires.models import Question, Questionnaire, Section, Version
+from tequio.questionnaires.policies import check_unused, require_sound
 from tequio.questionnaires.views.asked import question_of, questionnaire_to_edit, section_of, version_to_edit
-from tequio.web.forms import posted, showing_refusals
+from tequio.web.forms import posted, read_obstacle, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
@@ -79,14 +80,15 @@ def delete(request: Request, public_id: str) -> HttpResponse:
     """Delete what was never published, after asking: the next version, or a questionnaire that has no other."""
     found = questionnaire_to_edit(request, public_id)
     version, back = queries.version_in_draft(found), link_editor(found)
-    goes = [one.title for one in queries.sections_of(version)] if version else []
+    goes = [one.title for one in version.sections.order_by("order", "pk")] if version else []
     if version and version.number > 1:
         name = _("Version %(n)s of %(title)s") % {"n": version.number, "title": found.title}
         save = partial(actions.delete_version, version=version)
         return ask_to_delete(request, save, name=name, goes=goes, back=back, then=back.url)
     require(policies.can_delete_questionnaire(request.actor, found))
     save, then = partial(actions.delete_questionnaire, questionnaire=found), QUESTIONNAIRES.link(request).url
-    return ask_to_delete(request, save, name=found, goes=goes, back=back, then=then)
+    obstacle = read_obstacle(request, lambda: check_unused(found, version))
+    return ask_to_delete(request, save, name=found, goes=goes, back=back, then=then, obstacle=obstacle)
 
 
 @login_required
@@ -123,7 +125,9 @@ def remove(request: Request, public_id: str, kind: str, key: int) -> HttpRespons
     version = version_to_edit(request, public_id)
     part = section_of(version, key) if kind == "seccion" else question_of(version, key)
     if request.method != "POST":
-        return page(request, "questionnaires/remove.html", questionnaire=version.questionnaire, part=part, kind=kind)
+        why = read_obstacle(request, lambda: require_sound(version, without=part))
+        said: dict[str, Any] = {"kind": kind, "obstacle": why}
+        return page(request, "questionnaires/remove.html", questionnaire=version.questionnaire, part=part, **said)
     with showing_refusals(request):
         if isinstance(part, Section):
             actions.remove_section(section=part, actor=request.actor, at=clock.now())

@@ -3,16 +3,15 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from datetime import date, datetime
+from datetime import datetime
 from typing import Any
 
 from django.db import transaction
-from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
-from tequio.kit.policy import Decision, Refused, require
+from tequio.kit.policy import Decision, require
 from tequio.kit.reason import take_reason
 from tequio.kit.versions import read_ahead
 from tequio.people.actions import Workflow
@@ -21,11 +20,8 @@ from tequio.record.actions import record
 from tequio.reports import events, policies
 from tequio.reports.actions._locking import lock_report, show_details
 from tequio.reports.models import Draft, Edition, Report
-from tequio.reports.queries.collecting import collect_data, count_facts
-from tequio.reports.queries.documents import is_news, mark_draft, write_document
-from tequio.reports.queries.passages import find_moved, find_writable
-from tequio.reports.queries.phases import keep_phases
-from tequio.reports.queries.reports import find_edition
+from tequio.reports.queries.documents import write_document
+from tequio.reports.queries.obstacles import check_draft
 from tequio.reports.queries.signed import read_signed
 
 
@@ -36,7 +32,7 @@ def publish_report(*, report: Report, reason: str = "", seen: str = "", actor: A
     nobody read the words whose figures moved. The draft is judged before the transaction.
     """
     require(policies.can_write_report(actor, report))
-    is_ready = read_ahead(lambda: _is_ready(report.pk, seen, at))
+    is_ready = read_ahead(lambda: check_draft(report.pk, seen, at))
     with transaction.atomic():
         report = lock_report(report)
         require(policies.can_write_report(actor, report))
@@ -91,29 +87,3 @@ class ReportWorkflow(Workflow[Report]):
 
 
 WORKFLOW = ReportWorkflow()
-
-
-def _is_ready(report: int, seen: str, at: datetime) -> bool:
-    """Tell whether a report has a draft that says something new; raise Refused if that cannot be published."""
-    draft = Draft.objects.select_related("report__jurisdiction").filter(report=report).first()
-    if not draft or not is_news(draft, find_edition(draft.report)):
-        return False
-    if seen and seen != mark_draft(draft):
-        raise Refused(None, _("The draft changed since you read it. Go back to it, read it, and publish from there."))
-    today = draft.report.jurisdiction.day_of(at)
-    is_fresh = (draft.data_on, draft.record_size) == (today, count_facts())
-    if not draft.data_on or not (is_fresh or _tells_the_same(draft, today)):
-        raise Refused(None, _("The data have changed. Go back to the draft, choose “Update the data”, and read it."))
-    if moved := find_moved(draft):
-        chapters = find_writable(draft)
-        headings = "; ".join(chapters[key].heading for key in moved)
-        raise Refused(
-            None, _("Figures changed since this text was written: %(list)s. Read it first.") % {"list": headings}
-        )
-    if not write_document(draft)["parts"]:
-        raise Refused(None, _("This report says nothing yet. Write a chapter first."))
-    return True
-
-
-def _tells_the_same(draft: Draft, today: date) -> bool:
-    return bool(keep_phases(draft, collect_data(draft.report, draft.outline, today).data) == draft.data)

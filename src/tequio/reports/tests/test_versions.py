@@ -7,10 +7,12 @@ from datetime import datetime
 from functools import partial
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from django.db import connection
 from django.test import Client
+from django.urls import reverse
 
 from tequio.kit.actor import SYSTEM
 from tequio.kit.canonical import hash_text
@@ -18,6 +20,7 @@ from tequio.kit.policy import Denied
 from tequio.paper.passages import Returned
 from tequio.people.tests.facts import last_fact
 from tequio.people.tests.rows import DAY, elsewhere, pick, read_fields, supposing
+from tequio.plans.models import Milestone
 from tequio.plans.tests import worlds as planned
 from tequio.reports import actions, exports, forms, policies, slots, tasks
 from tequio.reports.imports import compare_passages
@@ -33,7 +36,7 @@ from tequio.reports.tests.test_writing import draft_of, prove
 from tequio.reports.tests.worlds_busy import TODAY
 from tequio.reports.vocab import KINDS
 from tequio.training.models import Workshop
-from tests.refusals import denied, refused
+from tests.refusals import assert_barred, denied, refused
 
 world = worlds_busy.world
 
@@ -63,6 +66,10 @@ def test_shows_the_details_of_its_newest_version(small: SimpleNamespace, by: Any
     prove(small, at)
     with refused("data have changed"):
         actions.publish_report(reason="Errata.", **by)
+    keys = [small.jurisdiction.slug, report.public_id]
+    assert_barred(small.coordination, reverse("reports:publish", args=keys), "data have changed")
+    with patch.object(forms, "offer_own_subjects", return_value=Milestone.objects.none()):
+        assert_barred(small.coordination, reverse("reports:offer", args=keys), "No milestone of a published")
     assert [actions.renew_report(**by | {"at": at + n * DAY}) for n in (1, 2)] == [True, False]
     assert read_fields(report, "title data_on") == ("a" * 300, TODAY)
     actions.publish_report(reason="Errata.", **by | {"at": at + 3 * DAY})
@@ -334,7 +341,7 @@ def test_is_held_against_the_site_before_the_write_lock(by, monkeypatch):
         return collect_data(*arguments)
 
     depths = []
-    monkeypatch.setattr("tequio.reports.actions.issuing.collect_data", collect)
+    monkeypatch.setattr("tequio.reports.queries.obstacles.collect_data", collect)
     Draft.objects.update(record_size=0)  # as after any fact elsewhere
 
     assert actions.publish_report(**by).version == 1

@@ -14,6 +14,7 @@ from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.kit.actor import Actor
 from tequio.plans.models import Milestone
 from tequio.tracking.policies import can_submit_evidence
+from tequio.tracking.vocab import NO_MILESTONE
 from tequio.training.models import Workshop
 from tequio.training.reporting import queries
 from tequio.training.reporting.models import Report
@@ -50,6 +51,7 @@ class ProofForm(RefusableForm):
         super().__init__(data)
         self.report, self.actor = report, actor
         self.milestones = {one.public_id: one for one in queries.milestones_to_prove(report.workshop)}
+        self.obstacle = "" if self.milestones else NO_MILESTONE
         groups: list[Any] = [
             (commitment.title, [(one.public_id, Truncator(f"{one.label} {one}").chars(120)) for one in own])
             for commitment, own in groupby(self.milestones.values(), attrgetter("commitment"))

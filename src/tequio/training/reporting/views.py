@@ -25,11 +25,13 @@ def offer_report(request: Request, public_id: str) -> HttpResponse:
     found = find_workshop(request, public_id)
     require(can_manage_workshop(request.actor, found))
     report = get_object_or_404(Report.objects.select_related("workshop__gathering__jurisdiction"), workshop=found)
+    form = ProofForm(posted(request), report=report, actor=request.actor)
     return answer_form(
         request,
-        ProofForm(posted(request), report=report, actor=request.actor),
+        form,
         submit_evidence,
         title=_("Hand it in as evidence"),
+        obstacle=form.obstacle,
         lede=_("Choose the milestone of a published commitment. The PDF goes with its title, credit and licence."),
         button=_("Hand it in as evidence"),
         back=Link(found, found.get_absolute_url()),

@@ -49,7 +49,14 @@ def answer_form(
 
 
 def ask_to_delete(
-    request: Any, action: Callable[..., Any], *, name: Any, back: Link, then: str, goes: Iterable[Any] = ()
+    request: Any,
+    action: Callable[..., Any],
+    *,
+    name: Any,
+    back: Link,
+    then: str,
+    goes: Iterable[Any] = (),
+    obstacle: str = "",
 ) -> HttpResponse:
     """Ask before a draft is deleted that was never public, naming what goes with it; then go on to another address."""
     return answer_form(
@@ -57,8 +64,9 @@ def ask_to_delete(
         RefusableForm(posted(request)),
         action,
         title=_("Delete “%(name)s”?") % {"name": name},
-        lede=_("It was never public. It is deleted in full and cannot be recovered."),
-        goes=SimpleLazyObject(lambda: list(goes)),  # only the question needs it
+        lede="" if obstacle else _("It was never public. It is deleted in full and cannot be recovered."),
+        obstacle=obstacle,
+        goes=SimpleLazyObject(lambda: [] if obstacle else list(goes)),  # only the question needs it
         button=_("Delete it"),
         is_danger=True,
         back=back,

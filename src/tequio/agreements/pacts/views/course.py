@@ -190,11 +190,13 @@ def offer_pact(request: Request, public_id: str) -> HttpResponse:
     """Hand in a signed agreement for a milestone, whose page then says what else it needs."""
     pact = find_pact(request, public_id)
     require(policies.can_offer_pact(request.actor, pact))
+    form = forms.BackingForm(posted(request), pact=pact, actor=request.actor)
     return answer_form(
         request,
-        forms.BackingForm(posted(request), pact=pact, actor=request.actor),
+        form,
         submit_evidence,
         title=_("Hand it in as evidence"),
+        obstacle=form.obstacle,
         lede=_("If the milestone also asks for a report, it is verified only when both are accepted."),
         button=_("Hand it in as evidence"),
         back=pact.link,

@@ -12,11 +12,12 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue.route import actions, forms, policies
+from tequio.catalogue.route.checks import check_room
 from tequio.catalogue.route.models import RouteStep
 from tequio.catalogue.route.queries.routes import steps_of
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import RefusableForm, posted, read_obstacle
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
@@ -40,11 +41,13 @@ def save_step(request: Request, code: str = "") -> HttpResponse:
     """Add a step, or change one."""
     require(policies.can_shape_route(request.actor, request.jurisdiction))
     step = _find_step(request, code) if code else None
+    full = "" if step else read_obstacle(request, lambda: check_room(len(steps_of(request.jurisdiction))))
     return answer_form(
         request,
         forms.StepForm(posted(request), step=step),
         partial(actions.save_step, jurisdiction=request.jurisdiction, code=code),
         title=step or _("Add a step"),
+        obstacle=full,
         lede=_("It applies to all this government's datasets from now on, and everybody can read it."),
         back=_back_to_steps(request),
         done=_("The route was saved."),

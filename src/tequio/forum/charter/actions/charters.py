@@ -14,15 +14,14 @@ from tequio.files import queries as stored
 from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.formalities.signing import actions as signing
-from tequio.forum import queries as bodies
 from tequio.forum.charter import events, exports, policies
 from tequio.forum.charter.models import Charter
 from tequio.forum.charter.queries import charters as queries
+from tequio.forum.charter.queries.obstacles import list_signatories
 from tequio.forum.charter.vocab import LONGEST_RULES, UNDER_WAY, CharterState
 from tequio.forum.floor.models import Agreement
 from tequio.forum.models import Body
 from tequio.forum.policies import can_change_body
-from tequio.forum.vocab import Capacity
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.locking import lock_row, reload_row
@@ -129,14 +128,7 @@ def ask_signatures(*, charter: Charter, actor: Actor, at: datetime) -> Charter:
     charter = CHARTER_WORKFLOW.lock(charter)
     require(policies.can_ask_signatures(actor, charter))
     place = charter.body.jurisdiction
-    lines = [
-        {"title": one.title, "institution": seat.label, "name": one.name, "office": one.office}
-        for seat in bodies.seats_on(charter.body, place.day_of(at)).prefetch_related("holders__office")
-        for one in seat.holders.all()
-        if one.capacity == Capacity.TITULAR and one.sits_at(at, place)
-    ]
-    if not lines:
-        raise Refused(None, _("Nobody could sign: no seat has a titular member."))
+    lines = list_signatories(charter, at)
     if charter.file:
         with stored.open(charter.file.public_copy) as brought:
             pdf = brought.read()

@@ -18,6 +18,7 @@ from tequio.forum.charter import actions, exports, forms, policies
 from tequio.forum.charter.models import Charter
 from tequio.forum.charter.queries import charters as queries
 from tequio.forum.charter.queries.clauses import compare_clauses, read_clauses
+from tequio.forum.charter.queries.obstacles import list_signatories
 from tequio.forum.charter.vocab import UNDER_WAY
 from tequio.forum.policies import can_change_body
 from tequio.kit.actor import Actor
@@ -27,7 +28,7 @@ from tequio.kit.policy import Decision, require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, posted
+from tequio.web.forms import RefusableForm, posted, read_obstacle
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
@@ -99,7 +100,8 @@ def ask_signatures(request: Request, public_id: str) -> HttpResponse:
     title, done = _("Ask the parties to sign"), _("The signature sheet is ready.")
     lede = _("Its PDF is frozen, with a line for each seat's current titular member. A vacant seat gets none.")
     form, save = RefusableForm(posted(request)), partial(actions.ask_signatures, charter=charter)
-    return answer_form(request, form, save, title=title, lede=lede, button=title, back=back, done=done)
+    why = read_obstacle(request, lambda: list_signatories(charter, now()))
+    return answer_form(request, form, save, title=title, lede=lede, button=title, back=back, done=done, obstacle=why)
 
 
 @login_required

@@ -19,15 +19,14 @@ from tequio.observatory.models import Observatory, ObservedSite
 from tequio.observatory.policies import can_keep_observatory
 from tequio.observatory.sites import events, policies
 from tequio.observatory.sites.actions._copying import count_once
+from tequio.observatory.sites.checks import check_room, count_room
 from tequio.observatory.sites.imports import Named, find_public_site
 from tequio.observatory.sites.models import SharedList
-from tequio.observatory.sites.vocab import MOST_LISTS, MOST_SITES, OF_SITE, SECOND_TRY, ChangeKind
+from tequio.observatory.sites.vocab import MOST_LISTS, OF_SITE, SECOND_TRY, ChangeKind
 from tequio.observatory.vocab import LONGEST_ADDRESS, SiteStanding
 from tequio.people.models import Jurisdiction
 from tequio.record.actions import audit
 from tequio.replay.abstract import take_text
-
-_FULL = _("This installation already reads %(most)s sites. Stop reading one first.")
 
 
 @transaction.atomic
@@ -49,8 +48,7 @@ def add_site(
         raise Refused("address", _("Write the public address of a site, like https://gobiernoabierto.example.gob.mx"))
     if _host_of(found) in _list_hosts(place.pk):
         raise Refused("address", _("This site is in the observatory already. Look for it in the list of sites."))
-    if not _count_room():
-        raise Refused(None, _FULL % {"most": MOST_SITES})
+    check_room()
     site = _make_site(place.pk, Named(found, name, state_key), at, is_private=is_private)
     _trace_choice(place, "add", found, actor, at)
     return site
@@ -73,8 +71,7 @@ def ask_for_look(*, site: ObservedSite, actor: Actor, at: datetime) -> None:
     site = _lock_site(site)
     site.next_at, site.whole_at = max(at, site.looked_at + SECOND_TRY) if site.looked_at else at, None
     if site.standing == SiteStanding.RETIRED:
-        if not _count_room():
-            raise Refused(None, _FULL % {"most": MOST_SITES})
+        check_room()
         _set_standing(site, SiteStanding.WAITING, "", at)
     site.save()
     _trace_choice(site.jurisdiction, "look", site.address, actor, at)
@@ -152,7 +149,7 @@ def keep_shared_list(
     """Add the sites that a list names anew. Whoever strikes one from the list does not take it from the observatory."""
     require(policies.can_read_sites(actor))
     Observatory.objects.select_for_update().get(jurisdiction=shared.jurisdiction_id)
-    known, room = _list_hosts(shared.jurisdiction_id), _count_room()
+    known, room = _list_hosts(shared.jurisdiction_id), count_room()
     fresh = list({_host_of(one.address): one for one in sites if _host_of(one.address) not in known}.values())
     is_followed = SharedList.objects.filter(pk=shared.pk).update(
         read_at=at, count=len(sites), skipped=skipped[:50], trouble="full" if len(fresh) > room else trouble
@@ -171,10 +168,6 @@ def _host_of(address: str) -> str:
 
 def _list_hosts(place: int) -> set[str]:
     return set(map(_host_of, ObservedSite.objects.filter(jurisdiction=place).values_list("address", flat=True)))
-
-
-def _count_room() -> int:
-    return max(0, MOST_SITES - ObservedSite.objects.exclude(standing=SiteStanding.RETIRED).count())
 
 
 def _make_site(place: int, named: Named, at: datetime, **more: object) -> ObservedSite:

@@ -9,7 +9,6 @@ from typing import Any
 from django.db import transaction
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import ngettext
 
 from tequio.kit.actor import Actor
 from tequio.kit.clock import now
@@ -33,6 +32,7 @@ from tequio.tracking.evaluations.events import (
     EvaluationWithdrawn,
 )
 from tequio.tracking.evaluations.models import Criterion, Evaluation, Evaluator, Score
+from tequio.tracking.evaluations.queries.obstacles import count_sectors
 from tequio.tracking.evaluations.vocab import EvaluationState
 
 MOST_CRITERIA = 40
@@ -193,15 +193,7 @@ def publish_evaluation(*, evaluation: Evaluation, findings: str, actor: Actor, a
     """Publish the report with its findings, for ever. Raises Refused while too few sectors have evaluated (R050)."""
     evaluation = WORKFLOW.lock(evaluation)
     require(policies.can_publish_evaluation(actor, evaluation))
-    heard = len(queries.sectors_heard(evaluation))
-    least = queries.evaluation_rules_of(evaluation.commitment.plan.jurisdiction).least_sectors
-    if heard < least:
-        said = ngettext(
-            "Only %(n)s sector has evaluated: %(least)s or more are needed.",
-            "Only %(n)s sectors have evaluated: %(least)s or more are needed.",
-            heard,
-        )
-        raise Refused(None, said % {"n": heard, "least": least})
+    heard = count_sectors(evaluation)
     evaluation.findings = tidy(findings)
     if not evaluation.findings:
         raise Refused("findings", _("Write what was found: figures alone say little."))

@@ -24,6 +24,7 @@ from tequio.tracking.evaluations import actions, policies, queries
 from tequio.tracking.evaluations.models import Evaluation
 from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds
+from tests.refusals import assert_barred
 
 VALUES = {
     "title": "Evaluación del piloto",
@@ -96,6 +97,7 @@ def test_two_sectors_are_too_few_and_the_reason_is_told(world: SimpleNamespace, 
         )
 
     assert not Evaluation.objects.get(pk=world.evaluation.pk).is_published
+    assert_barred(world.coordination, f"{world.evaluation.get_absolute_url()}publicar/", "3 or more are needed")
 
 
 def test_a_place_that_asks_for_two_sectors_publishes_with_two(world: SimpleNamespace, that_day: datetime) -> None:

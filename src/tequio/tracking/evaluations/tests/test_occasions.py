@@ -25,6 +25,7 @@ from tequio.tracking.evaluations.models import EvaluationRules
 from tequio.tracking.tests import worlds
 from tequio.tracking.tests.checks import read_api
 from tequio.tracking.tests.worlds_under_way import TODAY
+from tests.refusals import assert_barred
 
 
 @pytest.fixture
@@ -200,6 +201,8 @@ def test_a_draft_that_is_linked_is_deleted_once_it_is_not(world: SimpleNamespace
     )
     with pytest.raises(Refused):
         gatherings.delete_gathering(gathering=session, **by)
+    address = reverse("gatherings:delete", args=[world.jurisdiction.slug, session.public_id])
+    assert_barred(world.coordination, address, "noted as a session")
 
     actions.unlink_gathering(commitment=world.lab, gathering=session, **by)
     gatherings.delete_gathering(gathering=session, **by)

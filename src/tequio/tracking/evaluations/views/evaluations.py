@@ -33,10 +33,11 @@ from tequio.tracking.evaluations.forms import (
     criteria_form,
 )
 from tequio.tracking.evaluations.models import Evaluation, Evaluator
+from tequio.tracking.evaluations.queries.obstacles import count_sectors
 from tequio.tracking.queries import answered_by
 from tequio.tracking.views.asked import commitment_of
 from tequio.tracking.views.downloads import hand_over_records
-from tequio.web.forms import posted, showing_refusals
+from tequio.web.forms import posted, read_obstacle, showing_refusals
 from tequio.web.page import canonical, page
 from tequio.web.views.workflow import WorkflowPages
 
@@ -175,6 +176,7 @@ def publish(request: Request, public_id: str, slug: str, evaluation_id: str) -> 
         evaluation=held,
         form=form,
         report=queries.report_of(held),
+        obstacle=read_obstacle(request, lambda: count_sectors(held)),
     )
 
 

@@ -29,6 +29,7 @@ from tequio.questionnaires.checks import Given
 from tequio.tracking.formats import actions, policies, queries
 from tequio.tracking.formats.models import FilledFormat, IndicatorFormat
 from tequio.tracking.tests import worlds
+from tests.refusals import assert_barred
 
 AFTER = timedelta(days=15)
 
@@ -203,6 +204,8 @@ def test_what_comes_late_is_kept_and_marked_and_waits_for_its_answer(
     assert [(row.contribution, row.contribution.is_late) for row in rows] == [(in_time, False), (late, True)]
     with pytest.raises(Denied):
         actions.approve_format(format=format, session="Tercera", actor=world.coordination, at=at + AFTER)
+    with clock.frozen(at + AFTER):
+        assert_barred(world.coordination, f"{format.get_absolute_url()}aprobar/", "2 points still wait")
     for one in (in_time, late):
         contributions.answer_point(
             point=one.points.get(), ruling="viable", text="Se toma.", actor=world.coordination, at=at + AFTER

@@ -16,6 +16,8 @@ from django.utils.translation import ngettext
 from django.views.decorators.http import require_POST
 
 from tequio.contributions import actions as contributions
+from tequio.contributions.policies import can_close
+from tequio.contributions.queries import thread_about
 from tequio.contributions.vocab import Kind, Purpose
 from tequio.kit import clock
 from tequio.kit.approval import find_approval
@@ -233,15 +235,19 @@ def approve(request: Request, public_id: str, slug: str, format_id: str) -> Http
         with form.showing_refusals():
             actions.approve_format(format=found, **form.cleaned_data, actor=request.actor, at=clock.now())
             return redirect(found)
-    said: dict[str, Any] = {"title": _("Record its approval"), "obstacle": _find_approval_obstacle(found, window)}
+    said: dict[str, Any] = {
+        "title": _("Record its approval"),
+        "obstacle": _find_approval_obstacle(request, found, window),
+    }
     return page(request, "tracking/format_change.html", format=found, form=form, kind="approve", **said)
 
 
-def _find_approval_obstacle(found: IndicatorFormat, window: ObservationWindow | None) -> str:
+def _find_approval_obstacle(request: Request, found: IndicatorFormat, window: ObservationWindow | None) -> str:
     if window is None:
         return _("Propose it to the members first.")
     if window.is_over(on=found.plan.jurisdiction.day_of(clock.now())):
-        return ""
+        thread = thread_about(found.urn, Purpose.REVIEW)
+        return str(can_close(request.actor, thread).reason) if thread and thread.is_open else ""
     return _("Its members may still comment on it until %(day)s.") % {"day": write_day(window.closes_on)}
 
 

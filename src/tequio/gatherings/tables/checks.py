@@ -1,0 +1,15 @@
+"""What stands in the way of another table, whatever is typed: its page says so, and its action refuses."""
+
+from __future__ import annotations
+
+from django.utils.translation import gettext_lazy as _
+
+from tequio.gatherings.models import Gathering
+from tequio.gatherings.tables.vocab import MOST_TABLES
+from tequio.kit.policy import Refused
+
+
+def check_room(gathering: Gathering) -> None:
+    """Raise Refused if a gathering takes no more tables."""
+    if gathering.tables.count() >= MOST_TABLES:
+        raise Refused(None, _("An event has at most %(most)s tables.") % {"most": MOST_TABLES})

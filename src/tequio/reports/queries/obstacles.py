@@ -1,0 +1,41 @@
+"""What stands in the way of publishing a draft, whatever is typed: its page says so, and its action refuses."""
+
+from __future__ import annotations
+
+from datetime import date, datetime
+
+from django.utils.translation import gettext as _
+
+from tequio.kit.policy import Refused
+from tequio.reports.models import Draft
+from tequio.reports.queries.collecting import collect_data, count_facts
+from tequio.reports.queries.documents import is_news, mark_draft, write_document
+from tequio.reports.queries.passages import find_moved, find_writable
+from tequio.reports.queries.phases import keep_phases
+from tequio.reports.queries.reports import find_edition
+
+
+def check_draft(report: int, seen: str, at: datetime) -> bool:
+    """Tell whether a report has a draft that says something new; raise Refused if that cannot be published."""
+    draft = Draft.objects.select_related("report__jurisdiction").filter(report=report).first()
+    if not draft or not is_news(draft, find_edition(draft.report)):
+        return False
+    if seen and seen != mark_draft(draft):
+        raise Refused(None, _("The draft changed since you read it. Go back to it, read it, and publish from there."))
+    today = draft.report.jurisdiction.day_of(at)
+    is_fresh = (draft.data_on, draft.record_size) == (today, count_facts())
+    if not draft.data_on or not (is_fresh or _tells_the_same(draft, today)):
+        raise Refused(None, _("The data have changed. Go back to the draft, choose “Update the data”, and read it."))
+    if moved := find_moved(draft):
+        chapters = find_writable(draft)
+        headings = "; ".join(chapters[key].heading for key in moved)
+        raise Refused(
+            None, _("Figures changed since this text was written: %(list)s. Read it first.") % {"list": headings}
+        )
+    if not write_document(draft)["parts"]:
+        raise Refused(None, _("This report says nothing yet. Write a chapter first."))
+    return True
+
+
+def _tells_the_same(draft: Draft, today: date) -> bool:
+    return bool(keep_phases(draft, collect_data(draft.report, draft.outline, today).data) == draft.data)
