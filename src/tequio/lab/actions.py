@@ -19,7 +19,7 @@ from tequio.kit.text import tidy
 from tequio.lab import events, policies, queries
 from tequio.lab.models import Work
 from tequio.lab.vocab import MOST_DRAFTS, State
-from tequio.people.actions import Workflow
+from tequio.people.actions import ErasableWorkflow
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import account_of
 from tequio.record.actions import audit, record
@@ -27,13 +27,13 @@ from tequio.record.actions import audit, record
 T = TypeVar("T", bound=Work)
 
 
-class WorkWorkflow(Workflow[Work]):
+class WorkWorkflow(ErasableWorkflow[Work]):
     """The life of a work. It has an author, and all but the coordination's is reviewed: so three steps are its own."""
 
     model = Work
     drafted, deleted = events.WorkDrafted, events.WorkDeleted
     published, corrected, withdrawn = events.WorkPublished, events.WorkCorrected, events.WorkWithdrawn
-    erases = True  # its credit
+    erased = events.WorkErased
 
     def can_keep(self, actor: Actor, item: Work) -> Decision:
         return policies.is_writer(actor, item)
@@ -51,6 +51,18 @@ class WorkWorkflow(Workflow[Work]):
         allowed = item.is_withdrawable and item.is_changeable and policies.has_last_word(actor, item)
         return allowed and self.can_keep(actor, item)
 
+    def can_restore(self, actor: Actor, item: Work) -> Decision:
+        """The coordination, which withdrew it."""
+        allowed = super().can_restore(actor, item) and policies.can_run_lab(actor, item.jurisdiction_id)
+        return allowed and item.can_write(actor)
+
+    def can_erase(self, actor: Actor, item: Work) -> Decision:
+        """Whoever could have withdrawn it."""
+        return super().can_erase(actor, item) and policies.has_last_word(actor, item)
+
+    def offers_keeping(self, actor: Actor, item: Work) -> bool:
+        return item.RETURNS and self.asks_reason(actor, item)
+
     def asks_reason(self, actor: Actor, item: Work) -> bool:
         return bool(policies.can_run_lab(actor, item.jurisdiction_id))
 
@@ -65,15 +77,23 @@ class WorkWorkflow(Workflow[Work]):
         _fill_work(item, {})
 
     def list_warnings(self, item: Work, step: str) -> Iterable[Any]:
+        if step == "erase":
+            return [_("The credit of its author is erased.")]
         return [_("Only its title stays on its page."), *item.list_losses()] if step == "withdraw" else ()
 
     def prepare(self, item: Work, step: str, actor: Actor, at: datetime) -> None:
         _end_review(item)
-        if step == "publish":
+        if step in {"publish", "restore"}:
             item.revision, item.published_at = item.revision + 1, at
             _keep_work(item)
-        else:
+        elif step == "erase":
             item.credit = ""
+
+    @transaction.atomic
+    def erase(self, *, item: Work, actor: Actor, at: datetime) -> Work:
+        """Erase a withdrawn work. Its credit goes by a fact, which is repeated if an older backup is restored."""
+        require(self.can_erase(actor, self.lock(item)))
+        return super().erase(item=erase_credit(work=item, actor=actor, at=at), actor=actor, at=at)
 
     @transaction.atomic
     def draft(
@@ -231,6 +251,8 @@ def clear_work(*, work: Work, version: Version, is_repeated: bool, actor: Actor,
         cleared.reason = reason
     if is_news and not is_left:
         cleared.state, cleared.credit = State.WITHDRAWN, ""
+    if cleared.is_kept and not is_left:
+        cleared.is_kept, cleared.credit = False, ""
     if not is_left or (work.proposal and not cleared.proposal):
         _end_review(cleared)
     cleared.objection, cleared.revision = "", work.revision + 1

@@ -26,6 +26,13 @@ class WorkDeleted(Trace):
     sentence = _("%(actor)s deleted a draft in the lab.")
 
 
+class WorkErased(Trace):
+    """A withdrawn work that was kept lost its credit, and cannot return."""
+
+    name = "lab.work-erased"
+    sentence = _("%(actor)s erased a withdrawn work.")
+
+
 class WorkSent(Trace):
     """A work, or a correction of it, waits for review."""
 

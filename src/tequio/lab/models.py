@@ -29,6 +29,7 @@ class Work(Publishable):
     PLURAL: ClassVar[Any]
     WRITER: ClassVar[Writer] = Writer.ANYBODY
     FORKS: ClassVar[bool] = False  # whether others may begin from a copy
+    RETURNS: ClassVar[bool] = True  # whether the coordination may keep it when it withdraws it
     TAKES_COMMENTS: ClassVar[bool] = False
 
     kind = models.CharField(max_length=30)  # the NOUN of its kind
@@ -44,6 +45,7 @@ class Work(Publishable):
     origin = models.ForeignKey("self", models.PROTECT, "+", null=True, blank=True)
     versions = models.ManyToManyField(Version, "+")
     published_at = models.DateTimeField(null=True, blank=True)
+    is_kept = models.BooleanField(default=False)  # withdrawn and not erased, so it can be published again
     # The review, all private: since when it waits, who sent it, and why it came back.
     sent_at = models.DateTimeField(null=True, blank=True, db_index=True)
     sender = models.ForeignKey(User, models.SET_NULL, "+", null=True, blank=True)

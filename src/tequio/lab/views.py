@@ -91,7 +91,9 @@ def show_work(request: Request, public_id: str) -> HttpResponse:
     work = queries.find_work(request, Work, public_id)
     shelf, mark = find_shelf(work.kind), record.about(work.urn) if work.is_public else None
     if work.state == State.WITHDRAWN:
-        return page(request, "lab/withdrawn.html", work=work, mark=mark)
+        is_named = bool(work.credit) and policies.is_author(request.actor, work)
+        buttons = PAGES.offer(request, work)
+        return page(request, "lab/withdrawn.html", work=work, mark=mark, buttons=buttons, is_named=is_named)
     told = _read_keeping(request, work)
     if told["differences"]:
         work = queries.preview_proposal(work)

@@ -218,6 +218,7 @@ class Team(WorkKind):
     """People who answer a call together: its author, and its admitted members."""
 
     NOUN, LABEL, PLURAL = "equipo", _("Team"), _("Teams")
+    RETURNS = False  # its members are erased, and free to join another
     TOLD = ("title", "summary", "challenge", "seeks")
     RELATED = ("challenge__jurisdiction",)
 

@@ -183,6 +183,31 @@ def test_its_author_withdraws_it_and_adds_no_words(world: Any, work: Any) -> Non
         actions.WORKFLOW.publish(item=work, **world.reviewer)
 
 
+def test_what_the_coordination_withdraws_returns_with_its_credit_unless_it_is_erased(world: Any, work: Any) -> None:
+    staff, author = browse(world.coordination), browse(world.citizen)
+    withdraw, publish, erase = map(work.get_step_url, ("withdraw", "publish", "delete"))
+
+    assert publish in staff.post(withdraw, {"reason": "Sobra."}, follow=True).text
+    assert [one for one in (work.summary, NAME, publish, erase) if one in read_public(work)] == []
+    assert author.post(publish, {"reason": "Vuelve."}).status_code == 403
+    staff.post(publish, {"reason": "No sobraba."})
+    assert all(one in read_public(work) for one in (work.summary, NAME, "Se había retirado"))
+
+    staff.post(withdraw, {"reason": "Sí sobraba."})
+    assert all(one in author.get(work.get_absolute_url()).text for one in (erase, "Borrar el crédito"))
+    assert browse(world.liaison).post(erase).status_code == 403
+    author.post(erase)
+    assert (Work.objects.get().credit, staff.post(publish, {"reason": "Vuelve."}).status_code) == ("", 403)
+
+
+def test_its_author_cannot_withdraw_it_without_erasing_it(world: Any, work: Any) -> None:
+    assert "no se puede deshacer" in browse(world.citizen).get(work.get_step_url("withdraw")).text
+
+    left = actions.WORKFLOW.withdraw(item=work, erase=False, **world.author)
+
+    assert (left.credit, left.is_kept) == ("", False)
+
+
 @pytest.mark.slow
 @pytest.mark.postgres
 def test_a_fork_is_private_and_says_where_it_comes_from(world: Any, work: Any, monkeypatch: Any) -> None:

@@ -25,6 +25,7 @@ from tequio.people.actions.contacts import (
     publish_contact,
 )
 from tequio.people.actions.ending import close_offices, continue_post, end_institution
+from tequio.people.actions.erasable import ErasableWorkflow
 from tequio.people.actions.erasures import erase_entry
 from tequio.people.actions.heard import publish_population
 from tequio.people.actions.heirs import name_heir

@@ -93,7 +93,7 @@ class Workflow(Generic[T]):
         """Change a draft, or correct what is public."""
         if item.stands and not self.corrected:
             return no(_("It is public, so it stays as it is."))
-        if item.is_withdrawn and self.is_restorable:
+        if item.is_withdrawn and self.can_return(item):
             return no(_("This was withdrawn: first publish it again, with a reason."))
         return item.is_changeable and self.can_keep(actor, item)
 
@@ -115,7 +115,19 @@ class Workflow(Generic[T]):
         """Publish again what was withdrawn."""
         if not item.is_withdrawn:
             return no(_("Only what was withdrawn is published again."))
-        return self.can_keep(actor, item) if self.is_restorable else item.is_changeable
+        return self.can_keep(actor, item) if self.can_return(item) else item.is_changeable
+
+    def can_return(self, item: T) -> bool:
+        """Tell whether the withdrawal of this one can be taken back."""
+        return self.is_restorable
+
+    def can_erase(self, actor: Actor, item: T) -> Decision:
+        """Erase what was kept of a withdrawn one: only an `ErasableWorkflow` keeps any."""
+        return no(_("It is public, so it stays as it is."))
+
+    def offers_keeping(self, actor: Actor, item: T) -> bool:
+        """Tell whether whoever withdraws it chooses between keeping it and erasing it."""
+        return False
 
     def can_request(self, actor: Actor, item: T, step: str) -> Decision:
         """Ask the policy of "publish", "restore" or "withdraw", but forgive a second click."""

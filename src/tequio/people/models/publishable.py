@@ -50,6 +50,8 @@ class Publishable(models.Model):
     state = models.CharField(max_length=10, choices=Publicity.choices, default=Publicity.DRAFT)
     reason = models.TextField(blank=True)  # of its withdrawal or last correction: public
 
+    is_kept: Any  # a column only of the kinds that have an `ErasableWorkflow`
+
     objects: ClassVar[models.Manager[Any]] = models.Manager()
 
     class Meta:

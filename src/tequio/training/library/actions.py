@@ -18,7 +18,7 @@ from tequio.gatherings.policies import can_manage_gatherings
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import tidy
-from tequio.people.actions import Workflow
+from tequio.people.actions import ErasableWorkflow
 from tequio.people.models import Jurisdiction
 from tequio.record.actions import audit
 from tequio.training.library import events, queries
@@ -28,13 +28,13 @@ from tequio.training.models import Workshop
 from tequio.training.policies import can_edit_workshop
 
 
-class MaterialWorkflow(Workflow[Material]):
-    """The life of a material. A file that is replaced, withdrawn or deleted is erased."""
+class MaterialWorkflow(ErasableWorkflow[Material]):
+    """The life of a material. A file that is replaced or deleted is erased; a withdrawn one, unless it is kept."""
 
     model = Material
     drafted, deleted = events.MaterialDrafted, events.MaterialDeleted
     published, corrected, withdrawn = events.MaterialPublished, events.MaterialCorrected, events.MaterialWithdrawn
-    erases = True
+    erased = events.MaterialErased
 
     def can_keep(self, actor: Actor, item: Material) -> Decision:
         return can_manage_gatherings(actor, item.jurisdiction_id)
@@ -48,13 +48,13 @@ class MaterialWorkflow(Workflow[Material]):
         return queries.write_material(item)[1]
 
     def list_warnings(self, item: Material, step: str) -> Iterable[Any]:
-        if step == "withdraw":
+        if step == "erase":
             yield _("Its file is erased. Its page stays, with the title and the reason.")
-            if n := item.workshops.count():
-                yield ngettext("It leaves %(n)s workshop.", "It leaves %(n)s workshops.", n) % {"n": n}
+        elif step == "withdraw" and (n := item.workshops.count()):
+            yield ngettext("It leaves %(n)s workshop.", "It leaves %(n)s workshops.", n) % {"n": n}
 
     def prepare(self, item: Material, step: str, actor: Actor, at: datetime) -> None:
-        if step != "publish":
+        if step in {"erase", "delete"}:
             item.link = ""
             _replace_file(item, None, at)
 

@@ -26,6 +26,13 @@ class MaterialDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a material.")
 
 
+class MaterialErased(Trace):
+    """The file or the address that was kept of a withdrawn material was erased."""
+
+    name = "training.material-erased"
+    sentence = _("%(actor)s erased a withdrawn material.")
+
+
 class MaterialsChosen(Trace):
     """Somebody said which materials a workshop uses; its report freezes that."""
 

@@ -26,6 +26,7 @@ class Material(FlaggedPublishable):
     licence = models.CharField(max_length=20, choices=Licence.choices)
     file = models.ForeignKey(File, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     link = models.URLField(max_length=LONGEST_LINE, blank=True)
+    is_kept = models.BooleanField(default=False)  # withdrawn and not erased, so it can be published again
     workshops = models.ManyToManyField(Workshop, related_name="materials")
 
     class Meta:

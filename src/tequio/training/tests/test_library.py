@@ -8,6 +8,7 @@ from functools import partial
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import Http404
+from django.test import Client
 
 from tequio.files.models import File
 from tequio.kit import clock
@@ -101,3 +102,34 @@ def test_a_draft_and_its_file_are_for_the_organisers_alone(world, at):
 
 def test_a_licence_that_forbids_commerce_is_not_open():
     assert [Material(licence=one).is_open for one in ("cc-by-4.0", "cc-by-nc-sa-4.0")] == [True, False]
+
+
+def test_a_withdrawn_material_is_kept_out_of_sight_until_it_returns_or_is_erased(world, at, client):
+    made = worlds.material(world, at, **upload(b"Primera"))
+    page, file = made.get_absolute_url(), made.address
+    withdraw, publish, erase = map(made.get_step_url, ("withdraw", "publish", "delete"))
+    keeper = Client()
+    keeper.force_login(world.coordination.user)
+
+    assert publish in keeper.post(withdraw, {"reason": "Sobra."}, follow=True).text
+    assert [one.get(file).status_code for one in (client, keeper)] == [404, 404]
+    assert [one for one in (file, made.credit, publish, erase) if one in client.get(page).text] == []
+    keeper.post(publish, {"reason": "No sobraba."})
+    assert b"".join(client.get(file)) == b"Primera"
+
+    assert erase in keeper.post(withdraw, {"reason": "Ajeno."}, follow=True).text
+    assert "Su archivo se borra" in keeper.get(erase).text
+    with denied(""):
+        actions.WORKFLOW.erase(item=made, actor=world.liaison, at=at)
+    assert File.objects.count() == 1
+    assert publish not in keeper.post(erase, follow=True).text
+    assert (File.objects.count(), keeper.post(publish, {"reason": "Vuelve."}).status_code) == (0, 403)
+
+
+def test_a_tick_erases_a_wrong_file_as_it_is_withdrawn(world, at, client):
+    made = worlds.material(world, at, **upload(b"Primera"))
+    client.force_login(world.coordination.user)
+
+    left = client.post(made.get_step_url("withdraw"), {"reason": "Ajeno.", "erase": "on"}, follow=True).text
+
+    assert (File.objects.count(), made.get_step_url("publish") in left) == (0, False)

@@ -161,7 +161,7 @@ def test_shares_a_file_from_its_publication_to_its_withdrawal(world: Any, at: da
     send_form(world.browser, f"{url}editar/", upload=SimpleUploadedFile("b.txt", b"Segunda"), reason="Errata")
     assert (client.get(old).status_code, client.get(Material.objects.get().address).getvalue()) == (404, b"Segunda")
 
-    send_form(world.browser, f"{url}retirar/", reason="Sin permiso")
+    send_form(world.browser, f"{url}retirar/", reason="Sin permiso", erase="on")
     assert "Sin permiso" in client.get(url).text
     assert "Láminas" not in client.get(made.get_absolute_url()).text
     assert not File.objects.exists()

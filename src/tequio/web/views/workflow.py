@@ -8,6 +8,7 @@ from dataclasses import dataclass, field
 from functools import cache, partial
 from typing import Any
 
+from django import forms
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
@@ -20,6 +21,8 @@ from tequio.kit.policy import require
 from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
+
+_ADDRESSES = {"restore": "publish", "erase": "delete"}  # steps that share the address of another
 
 
 @dataclass
@@ -57,14 +60,14 @@ class WorkflowPages:
         """Return the steps that the reader can take now, and no other."""
         flow, buttons = copy(self.workflow), Buttons(revision=item.revision)
         flow.can_keep = cache(flow.can_keep)  # each step asks it, and it may cost a query
-        steps = ("restore",) if item.is_withdrawn else ("change", "withdraw")
+        steps = ("restore", "erase") if item.is_withdrawn else ("change", "withdraw")
         for step in steps if item.is_public else ("publish", "change", "delete"):
             if not getattr(flow, f"can_{step}")(request.actor, item):
                 continue
             if step in {"publish", "restore", "delete"} and (obstacle := flow.find_obstacle(item, step, now())):
                 buttons.obstacles[step] = obstacle
             else:
-                buttons.urls[step] = item.get_step_url("publish" if step == "restore" else step)
+                buttons.urls[step] = item.get_step_url(_ADDRESSES.get(step, step))
         buttons.is_asked = "publish" in buttons.urls and bool(self._warn(item, "publish"))
         return buttons
 
@@ -93,21 +96,22 @@ class WorkflowPages:
         if item.is_withdrawn and request.method != "POST":
             return redirect(item)
         says_why = flow.asks_reason(request.actor, item)
-        form, returns = (
-            (WithdrawalForm if says_why else RefusableForm)(posted(request)),
-            says_why and flow.is_restorable,
-        )
+        form = (WithdrawalForm if says_why else RefusableForm)(posted(request))
+        losses = self._ask_of_erasure(request, item, form)
+        returns = says_why and flow.is_restorable and not losses
         lede = _("It leaves the public lists. Its page stays, and says that it was withdrawn.")
         if not any(one.is_listed is False for one in flow.withdrawn.shown):
             lede = _("Its page stays, with the reason.")
         lede += " " + (_("You can publish it again later.") if returns else _("This cannot be undone."))
-        told = {"lede": lede, "is_danger": True, "done": _("It was withdrawn.")}
+        told = {"lede": lede, "is_danger": True, "done": _("It was withdrawn."), "losses": losses}
         return self._ask(request, item, "withdraw", form, _("Withdraw “%(name)s”?"), _("Withdraw"), **told)
 
     @method_decorator(login_required)
     def delete(self, request: Any, *args: Any, **keys: Any) -> HttpResponse:
-        """Delete a draft, after naming what goes with it."""
+        """Delete a draft, after naming what goes with it; or erase what was kept of a withdrawn thing."""
         item = self.find(request, *args, **keys)
+        if item.is_withdrawn and hasattr(self.workflow, "erased"):
+            return self._erase(request, item)
         require(self.workflow.can_delete(request.actor, item))
         if obstacle := self.workflow.find_obstacle(item, "delete", now()):
             messages.error(request, obstacle)
@@ -123,10 +127,27 @@ class WorkflowPages:
         form, told = WithdrawalForm(posted(request)), {"lede": lede, "done": _("Everybody can read it now.")}
         return self._ask(request, item, "restore", form, _("Publish “%(name)s” again?"), _("Publish again"), **told)
 
+    def _ask_of_erasure(self, request: Any, item: Any, form: RefusableForm) -> list[Any]:
+        """Give a form the tick that erases, for whoever may choose; else return what is erased whatever they want."""
+        losses = list(self.workflow.list_warnings(item, "erase")) if hasattr(self.workflow, "erased") else []
+        if not self.workflow.offers_keeping(request.actor, item):
+            return losses
+        label = _("Also erase it for ever: it has a wrong file or personal data")
+        said = " ".join(map(str, [*losses, _("It can never be published again.")]))
+        form.fields["erase"] = forms.BooleanField(label=label, help_text=said, required=False)
+        return []
+
+    def _erase(self, request: Any, item: Any) -> HttpResponse:
+        require(self.workflow.can_erase(request.actor, item))
+        told = {"lede": _("It can never be published again."), "is_danger": True, "done": _("It was erased for ever.")}
+        form, question = RefusableForm(posted(request)), _("Erase “%(name)s” for ever?")
+        return self._ask(request, item, "erase", form, question, _("Yes, erase it for ever"), **told)
+
     def _ask(
         self, request: Any, item: Any, step: str, form: RefusableForm, question: str, button: str, **more: Any
     ) -> HttpResponse:
         action, warnings = partial(getattr(self.workflow, step), item=item), self._warn(item, step)
+        warnings += [Link(one, "") for one in more.pop("losses", ())]
         title = question % {"name": item}
         return answer_form(
             request, form, action, title=title, button=button, warnings=warnings, back=link_to(item), **more

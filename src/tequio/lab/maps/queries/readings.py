@@ -19,12 +19,13 @@ def readings_of(work: Map) -> ReadingQuerySet:
 def old_readings(at: datetime) -> QuerySet[Reading]:
     """Return those that may be spare."""
     is_old = Q(at__lt=at - timedelta(days=SPARE_DAYS), was_public=False)
-    return Reading.objects.filter(is_old | Q(map=None) | Q(map__state=State.WITHDRAWN)).select_related("jurisdiction")
+    is_erased = Q(map__state=State.WITHDRAWN, map__is_kept=False)
+    return Reading.objects.filter(is_old | Q(map=None) | is_erased).select_related("jurisdiction")
 
 
 def is_spare(reading: Reading, work: Map | None) -> bool:
     """Tell whether neither its map nor the correction that waits shows a reading, nor ever did in public."""
-    if work is None or work.state == State.WITHDRAWN:
+    if work is None or (work.is_withdrawn and not work.is_kept):
         return True
     named = {one.get("reading") for one in (*work.layers, *work.proposal.get("layers", ()))}
     return not reading.was_public and reading.public_id not in named
