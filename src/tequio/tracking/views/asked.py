@@ -18,8 +18,12 @@ from tequio.kit.ids import PUBLIC_ID
 from tequio.kit.prepared import prepared
 from tequio.people.queries import Officer, Request, Visitor
 from tequio.plans import queries as plan_queries
-from tequio.plans.models import ActionPlan, Commitment, Milestone
+from tequio.plans.events import CommitmentWithdrawn
+from tequio.plans.models import ActionPlan, Commitment, Milestone, Publication
+from tequio.plans.vocab import PublicationKind, State
+from tequio.record import queries as record
 from tequio.web.forms import RefusableForm
+from tequio.web.problems import Gone
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
@@ -46,6 +50,25 @@ def commitment_of(request: Request, public_id: str) -> Commitment:
             return found
         raise Http404
     return get_object_or_404(plan_queries.commitments_of(request.jurisdiction, request.actor), public_id=public_id)
+
+
+def commitment_or_gone(request: Request, public_id: str) -> Commitment:
+    """Return the same; of one that was withdrawn from a public plan, raise Gone with when and why, and nothing else."""
+    try:
+        return commitment_of(request, public_id)
+    except Http404:
+        withdrawals = Publication.objects.select_related("commitment__plan__jurisdiction").filter(
+            kind=PublicationKind.WITHDRAWN,
+            commitment__public_id=public_id,
+            commitment__state=State.WITHDRAWN,
+            commitment__plan__state=State.PUBLISHED,
+            commitment__plan__jurisdiction=request.jurisdiction,
+        )
+        if not ((last := withdrawals.first()) and last.commitment):
+            raise
+    entry = record.feed().filter(subject=last.commitment.urn, type=CommitmentWithdrawn.name).order_by("-pk").first()
+    told = {"reason": last.reason, "on": request.jurisdiction.day_of(last.at), "plan": last.commitment.plan}
+    raise Gone("tracking/withdrawn.html", _("This commitment was withdrawn"), last.reason, entry=entry, **told)
 
 
 @prepared

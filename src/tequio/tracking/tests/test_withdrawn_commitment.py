@@ -1,0 +1,45 @@
+"""The address of a withdrawn commitment says when and why it went, and nothing that it said."""
+
+from __future__ import annotations
+
+from datetime import datetime
+from types import SimpleNamespace
+
+import pytest
+from django.test import Client
+from django.urls import reverse
+
+from tequio.plans import actions
+from tequio.plans.tests import worlds
+from tequio.record import queries as record
+
+
+@pytest.fixture
+def world(db: None, at: datetime) -> SimpleNamespace:
+    made = worlds.nuevo_leon(at)
+    made.by = {"actor": made.coordination, "at": at}
+    actions.withdraw_commitment(commitment=made.lab, reason="Se capturó dos veces.", **made.by)
+    return made
+
+
+@pytest.mark.postgres
+def test_it_is_gone_with_its_day_its_reason_and_its_entry(world: SimpleNamespace, client: Client) -> None:
+    entry = record.feed().get(type="plans.commitment-withdrawn")
+    entry_url = reverse("record:entry", args=[entry.event_id])
+
+    gone = client.get(world.lab.get_absolute_url())
+
+    assert (gone.status_code, client.get(entry_url).status_code) == (410, 200)
+    assert all(one in gone.text for one in ("12 de junio de 2023", "Se capturó dos veces.", entry_url))
+    assert [one for one in (world.lab.title, world.lab.problem) if one in gone.text] == []
+    client.force_login(world.coordination.user)
+    assert client.get(world.lab.get_absolute_url()).status_code == 200
+
+
+def test_nothing_is_said_of_a_draft_or_while_its_plan_is_not_public(world: SimpleNamespace, client: Client) -> None:
+    draft = worlds.lab(world, world.plan, world.by["at"], title="Un borrador")
+    assert client.get(draft.get_absolute_url()).status_code == 404
+
+    actions.withdraw_plan(plan=world.plan, reason="Se rehace.", **world.by)
+
+    assert client.get(world.lab.get_absolute_url()).status_code == 404
