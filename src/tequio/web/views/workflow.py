@@ -133,7 +133,7 @@ class WorkflowPages:
         if not self.workflow.offers_keeping(request.actor, item):
             return losses
         label = _("Also erase it for ever: it has a wrong file or personal data")
-        said = " ".join(map(str, [*losses, _("It can never be published again.")]))
+        said = " ".join(map(str, [_("If you tick this box:"), *losses, _("It can never be published again.")]))
         form.fields["erase"] = forms.BooleanField(label=label, help_text=said, required=False)
         return []
 
