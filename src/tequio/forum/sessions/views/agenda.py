@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from functools import partial
 from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.db.models import Q
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
@@ -79,7 +81,7 @@ def edit_item(request: Request, public_id: str, item_id: str) -> HttpResponse:
         ItemForm(posted(request), session=session, item=item),
         partial(actions.save_item, session=session, item=item),
         title=_("Change %(cite)s") % {"cite": item.cite},
-        obstacle=_tell_if_dealt_with(item),
+        obstacle=_tell_if_dealt_with(session, [item]),
         back=_link_agenda(session, item),
     )
 
@@ -109,7 +111,7 @@ def remove_item(request: Request, public_id: str, item_id: str) -> HttpResponse:
         partial(actions.remove_item, item=item),
         title=_("Take %(cite)s off the agenda") % {"cite": item.cite},
         lede=item.text,
-        obstacle=_tell_if_dealt_with(item, *item.children.all()),
+        obstacle=_tell_if_dealt_with(session, session.items.filter(Q(pk=item.pk) | Q(parent=item))),
         goes=[*item.children.filter(is_withdrawn=False), *item.papers.all()],
         button=_("Take it off"),
         is_danger=True,
@@ -176,8 +178,8 @@ def _find_ends(points: list[Item]) -> dict[str, Any]:
     return {"tops": [run[0] for run in runs], "bottoms": [run[-1] for run in runs]}
 
 
-def _tell_if_dealt_with(*items: Item) -> str:
-    is_dealt_with = any(queries.is_referred_to(one) for one in items)
+def _tell_if_dealt_with(session: Session, items: Iterable[Item]) -> str:
+    is_dealt_with = session.steps and any(queries.is_referred_to(one) for one in items)
     return _("The session has dealt with this point, so it cannot be changed.") if is_dealt_with else ""
 
 
