@@ -8,6 +8,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.files.vocab import Licence
 from tequio.gatherings.policies import can_manage_gatherings
+from tequio.people.vocab import Publicity
 from tequio.training.library import queries
 from tequio.training.library.models import Material
 from tequio.training.library.vocab import MaterialKind
@@ -22,7 +23,7 @@ MATERIALS = PublicList(
     lede=_("Slides, worksheets, guides and videos to learn and teach with, each with its licence."),
     empty=_("The materials of the workshops will be here."),
     rows=queries.public_materials,
-    every=queries.kept_materials,
+    every=queries.managed_materials,
     keeps=can_manage_gatherings,
     columns=(
         Column("material", _("Permanent name"), Urn, attrgetter("urn"), where=FILES),
@@ -31,7 +32,7 @@ MATERIALS = PublicList(
             "kind",
             _("Kind"),
             MaterialKind,
-            cell=lambda one: [one.get_kind_display(), "" if one.is_public else Badge(_("Draft"), "draft")],
+            cell=lambda one: [one.get_kind_display(), "" if one.stands else Badge(Publicity(one.state).label, "draft")],
         ),
         Column("topic", _("Topic")),
         Column("credit", _("Whose work it is")),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection
 
-from django.db.models import QuerySet
+from django.db.models import Q, QuerySet
 from django.shortcuts import get_object_or_404
 from django.utils.translation import gettext_lazy as _
 
@@ -21,6 +21,13 @@ from tequio.training.queries.findable import Findable
 def kept_materials() -> QuerySet[Material]:
     """Return what is in the libraries, drafts too."""
     return Material.objects.filter(is_withdrawn=False).select_related("jurisdiction", "file__public_copy")
+
+
+def managed_materials() -> QuerySet[Material]:
+    """Return what the keepers of a library find in it: also what was withdrawn and can come back."""
+    return Material.objects.filter(Q(is_withdrawn=False) | Q(is_kept=True)).select_related(
+        "jurisdiction", "file__public_copy"
+    )
 
 
 def public_materials() -> QuerySet[Material]:

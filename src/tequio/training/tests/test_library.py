@@ -133,3 +133,15 @@ def test_a_tick_erases_a_wrong_file_as_it_is_withdrawn(world, at, client):
     left = client.post(made.get_step_url("withdraw"), {"reason": "Ajeno.", "erase": "on"}, follow=True).text
 
     assert (File.objects.count(), made.get_step_url("publish") in left) == (0, False)
+
+
+@pytest.mark.slow
+def test_its_keepers_find_a_withdrawn_material_while_it_can_come_back(standing, db):
+    material, keeper = standing.material, Client()
+    keeper.force_login(standing.coordination.user)
+    by = {"item": material, "actor": standing.coordination, "at": clock.now()}
+    actions.WORKFLOW.withdraw(reason="Sobra.", erase=False, **by)
+
+    listed = [material.get_absolute_url() in one.get("/nl/materiales/").text for one in (keeper, Client())]
+
+    assert listed == [True, False]

@@ -153,7 +153,7 @@ def make_second_call(request: Request, public_id: str) -> HttpResponse:
         warnings=[Link(one, "") for one in said],
         button=title,
         back=jury.link,
-        done=_("All ballots are in. Any juror who sealed can open them."),
+        done=_("Any juror who sealed can open the ballots now."),
     )
 
 
