@@ -139,12 +139,14 @@ def forget_traces(*, subject: str) -> int:
 
 
 @transaction.atomic
-def erase_withheld(*, event_id: UUID, names: Iterable[str], at: datetime) -> int:
+def erase_withheld(*, event_id: UUID, names: Iterable[str], at: datetime, others: Iterable[UUID] = ()) -> int:
     """Erase personal values of an entry with their salts, and return how many. Its bytes stay, and tell nothing.
 
-    Whoever calls states the erasure as a fact of its own, in the same transaction.
+    Whoever calls states the erasure as a fact of its own, in the same transaction. `others` are more such entries.
     """
-    kept = Withheld.objects.filter(entry__event_id=event_id, name__in=list(names), erased_at__isnull=True)
+    kept = Withheld.objects.filter(
+        entry__event_id__in=[event_id, *others], name__in=list(names), erased_at__isnull=True
+    )
     return kept.update(value="", salt="", erased_at=at)
 
 

@@ -94,7 +94,7 @@ def _erase_values(contribution: Contribution, values: Collection[str], at: datet
         queries.erasers.ask(contribution, at)
         _erase_versions(contribution, at)
     contribution.save()
-    for one in contribution.files.select_related("file"):
+    for one in contribution.files.select_related("file") if set(values) - {*SIGNATURE, "quote", "text"} else ():
         if one.withheld_as in values:
             one.delete()
             files.forget_file(file=one.file, tenant=contribution.thread.jurisdiction.urn, actor=SYSTEM, at=at)
@@ -102,8 +102,9 @@ def _erase_values(contribution: Contribution, values: Collection[str], at: datet
 
 def _erase_versions(contribution: Contribution, at: datetime) -> None:
     """Erase every wording that the record keeps of an edited text, whichever of them was asked for."""
-    for entry in (str(contribution.fact), *queries.list_edits(contribution)) if contribution.edit else ():
-        erase_withheld(event_id=UUID(entry), names=["text"], at=at)
+    if contribution.fact and contribution.edit:
+        edits = map(UUID, queries.list_edits(contribution))
+        erase_withheld(event_id=contribution.fact, others=edits, names=["text"], at=at)
 
 
 @transaction.atomic

@@ -244,6 +244,8 @@ def _read_words(diagnosis: Diagnosis) -> list[Any]:
 
 
 def _check_codes(diagnosis: Diagnosis) -> None:
-    for code, kinds in ((diagnosis.topics_code, TOPIC_KINDS), (diagnosis.reasons_code, REASON_KINDS)):
-        if code and code not in queries.offer_questions(diagnosis, kinds):
+    chosen = ((diagnosis.topics_code, TOPIC_KINDS), (diagnosis.reasons_code, REASON_KINDS))
+    asked = queries.list_newest_questions(diagnosis) if diagnosis.topics_code or diagnosis.reasons_code else []
+    for code, kinds in chosen:
+        if code and not any(one.code == code and one.kind in kinds for one in asked):
             raise Refused(None, _("The question for topics or for reasons is no longer in the form: choose it again."))

@@ -28,6 +28,7 @@ from tequio.diagnostics.queries.figures import (
     count_figures,
     count_progress,
     count_topics,
+    list_newest_questions,
     list_wordings,
     offer_questions,
     say_figures,

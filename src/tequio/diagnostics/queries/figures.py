@@ -21,7 +21,7 @@ from tequio.diagnostics.vocab import CHARTED
 from tequio.diagnostics.words import split_topics
 from tequio.kit.actor import SYSTEM
 from tequio.kit.text import fold
-from tequio.questionnaires.models import Answer, Response
+from tequio.questionnaires.models import Answer, Question, Response
 from tequio.questionnaires.queries import questions_of, version_in_draft, version_in_force
 from tequio.questionnaires.results.queries import Table, results_of
 from tequio.questionnaires.vocab import OTHER, Kind
@@ -60,8 +60,13 @@ def count_progress(diagnosis: Diagnosis) -> Progress:
 
 def offer_questions(diagnosis: Diagnosis, kinds: Collection[str]) -> dict[str, str]:
     """Return the questions of some kinds in the newest version of its form, by their codes."""
+    return {one.code: one.text for one in list_newest_questions(diagnosis) if one.kind in kinds}
+
+
+def list_newest_questions(diagnosis: Diagnosis) -> list[Question]:
+    """Return the questions of the newest version of its form."""
     version = version_in_draft(diagnosis.questionnaire) or version_in_force(diagnosis.questionnaire)
-    return {one.code: one.text for one in (questions_of(version) if version else ()) if one.kind in kinds}
+    return list(questions_of(version)) if version else []
 
 
 def list_wordings(diagnosis: Diagnosis) -> list[Wording]:

@@ -91,7 +91,8 @@ def change_diagnosis(request: Request, public_id: str) -> HttpResponse:
 @login_required
 def open_diagnosis(request: Request, public_id: str) -> HttpResponse:
     """Make the scope, the form and the jurisdictions public, after asking; or bring back what was withdrawn."""
-    diagnosis, title = find_diagnosis(request, public_id), _("Open the diagnosis")
+    bare = queries.diagnoses_for(request.actor, request.jurisdiction).prefetch_related(None)
+    diagnosis, title = get_object_or_404(bare, public_id=public_id), _("Open the diagnosis")
     if diagnosis.is_public:
         return PAGES.publish(request, public_id)
     require(actions.WORKFLOW.can_publish(request.actor, diagnosis))

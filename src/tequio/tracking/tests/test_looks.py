@@ -70,14 +70,13 @@ def test_every_page_reads_well(
 def test_on_a_desk_what_must_be_read_first_stands_above_the_button(
     world: SimpleNamespace, visit: Visit, client_of: Callable[[Any], Client]
 ) -> None:
-    signed_in = {"sessionid": client_of(world.coordination).cookies["sessionid"].value}
     draft = plans.lab(world, world.plan, clock.now(), title="Un borrador")
-    for path, words in (
-        (reverse("plans:delete_draft", args=["nl", draft.public_id]), "main .notice"),
-        (reverse("people:delete-account"), "main > ul"),
-        (reverse("account_email"), "main h1"),
+    for actor, path, words in (
+        (world.coordination, reverse("plans:delete_draft", args=["nl", draft.public_id]), "main .notice"),
+        (world.liaison, reverse("people:delete-account"), "main > ul"),
+        (world.coordination, reverse("account_email"), "main h1"),
     ):
-        page = visit(path, cookies=signed_in)
+        page = visit(path, cookies={"sessionid": client_of(actor).cookies["sessionid"].value})
         above, form = page.locator(words).first.bounding_box(), page.locator("main form").first.bounding_box()
         assert above
         assert form
