@@ -55,6 +55,7 @@ def test_a_stranger_comments_twice_gets_one_mail_and_follows_its_private_link(
             assert words in mail
             assert words in page.locator("main").inner_text()
         assert (axe(page), overflow(page)) == ([], 0)
+        page.click("details:has(button[value=quiet]) summary")
         page.click("button[value=quiet]")
         assert page.locator("button[value=quiet]").count() == 0
         answer(world, visit, first, "Serán tres personas.")
