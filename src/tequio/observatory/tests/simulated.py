@@ -17,7 +17,7 @@ from tequio.tlog.note import ED25519, SigningKey
 from tequio.tlog.policy import Policy
 from tequio.tlog.tests import stories
 
-(LEAVES,) = COMMITMENT.parts
+(LEAVES,) = (one for one in COMMITMENT.parts if one.where == "milestones")
 
 
 class Simulated(ThreadingHTTPServer):
