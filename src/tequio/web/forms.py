@@ -200,12 +200,13 @@ def question_long_period(
     since: date | None,
     usual: int = USUAL_DAYS,
     most: int | None = None,
+    after: date | None = None,
     name: str = "closes_on",
 ) -> None:
     """Send a form back while its last day is unusually far and not confirmed; say the day in words, and the days.
 
     Call it once the form has all its fields, or in its `clean()`. The day that the form came with is not asked about,
-    nor one beyond the `most` days that its action takes.
+    nor one beyond the `most` days that its action takes. An extension gives the day that it must come `after`.
     """
     day = form.cleaned_data.get(name) if form.is_bound and name not in form.errors else None
     days = (day - since).days if day and since and day != form.initial.get(name) else 0
@@ -217,7 +218,8 @@ def question_long_period(
     box = f"until_{day:%Y%m%d}"  # another day is asked about again
     said = {"day": write_day(day), "n": f"{days:,}"}
     form.ask_first(asked % said, _("Keep %(day)s as the last day") % said, box)  # a «yes» would answer the guess below
-    if not form[box].data and day.day <= 12 and since <= (swapped := date(day.year, day.day, day.month)) < day:
+    swapped = date(day.year, day.day, day.month) if day.day <= 12 else day
+    if not form[box].data and since <= swapped < day and not (after and swapped <= after):
         form.add_error(name, _("Did you mean %(day)s?") % {"day": write_day(swapped)})
 
 

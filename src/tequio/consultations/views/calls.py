@@ -67,7 +67,7 @@ def extend_call(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_extend_consultation(request.actor, call))
     title, day = _("Extend the consultation"), write_day(call.closes_on)
     form = forms.ExtensionForm(posted(request))
-    question_long_period(form, since=request.jurisdiction.day_of(now()))
+    question_long_period(form, since=request.jurisdiction.day_of(now()), after=call.closes_on)
     return answer_form(
         request,
         form,

@@ -60,7 +60,7 @@ def extend_review(request: Request, public_id: str) -> HttpResponse:
     days = queries.review_days(request.jurisdiction)
     later = max(found.closes_on, clock.today(request.jurisdiction.time_zone)) + timedelta(days=days)
     form = ReviewForm(posted(request), closes_on=later, is_longer=True)
-    question_long_period(form, since=clock.today(request.jurisdiction.time_zone), usual=days)
+    question_long_period(form, since=clock.today(request.jurisdiction.time_zone), usual=days, after=found.closes_on)
     return answer_form(
         request,
         form,
