@@ -16,6 +16,7 @@ from django.urls import URLResolver, get_resolver
 
 from tequio.kit import clock
 from tequio.kit.canonical import hash_text
+from tequio.kit.days import write_day
 from tequio.kit.locking import RowGone
 from tequio.people.actions import Workflow
 from tequio.record.models import Entry
@@ -177,3 +178,10 @@ def test_a_withdrawal_is_taken_back_in_the_open(standing: SimpleNamespace, flow:
     assert flow.cites_revision or flow.hash_words(again) == words
     assert (again.stands, again.reason.endswith("Motivo: Se retiró por error.")) == (True, True)
     assert all(one in keeper.read_page(Client()) for one in ("Se había retirado", "Se retiró por error."))
+
+    flow.save_revision(flow.lock(again), "Una errata.", None, keeper.actor, AT)
+    page = keeper.read_page(Client())
+    day = write_day(again.jurisdiction.day_of(AT))
+    keeps_every_reason = "Una errata." in page and "Se retiró por error." in page
+    assert keeps_every_reason or f"Una errata. (Se había retirado el {day}.)" in page
+    assert Client().get(again.history_url).status_code == 200

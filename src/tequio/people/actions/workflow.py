@@ -6,6 +6,7 @@ from collections.abc import Iterable, Mapping
 from copy import copy
 from dataclasses import fields
 from datetime import datetime
+from itertools import dropwhile
 from typing import Any, ClassVar, Generic, TypeVar
 
 from django.conf import settings
@@ -16,6 +17,7 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.days import write_day
 from tequio.kit.event import Event, Fact, Trace
 from tequio.kit.policy import YES, Decision, Refused, no, require
 from tequio.kit.reason import take_reason
@@ -24,6 +26,7 @@ from tequio.people.models import Jurisdiction, Publishable, refuse_deletion
 from tequio.people.policies import coordinates
 from tequio.people.vocab import Publicity
 from tequio.record.actions import audit, record
+from tequio.record.queries import entries_of
 
 T = TypeVar("T", bound=Publishable)
 E = TypeVar("E", bound=Event)
@@ -257,6 +260,7 @@ class Workflow(Generic[T]):
         """Save a locked item that changed, and state it: once it is public, as a correction with its reason."""
         item.count_change(reason, revision)
         if item.is_public and self.corrected:
+            item.reason = " ".join([item.reason, *self._describe_withdrawals(item)])
             return self._record(self.corrected, item, actor, at, **known)
         item.save()
         audit(self.build_event(self.drafted, item, after={"title": str(item)}), actor=actor, at=at)
@@ -268,6 +272,18 @@ class Workflow(Generic[T]):
         known: dict[str, Any] = {"text": lambda: self.hash_words(item), "why": hash_text(item.reason)}
         known |= item.envelope | more | self.describe_facts(item)
         return kind(**{name: one() if callable(one) else one for name, one in known.items() if name in asked})
+
+    def _describe_withdrawals(self, item: T) -> list[str]:
+        """Say on which days it had been withdrawn, for a correction takes the place of the reason that told so."""
+        if not (self.withdrawn and self.corrected):
+            return []
+        gone = self.withdrawn.name
+        rows = entries_of(item.envelope["subject"]).filter(type__in=[gone, self.corrected.name])
+        own = (one for one in rows if one.stated and item.urn in (one.subject, *one.stated.data.values()))
+        told = dropwhile(lambda one: one.type == gone, own)  # the one that is being taken back has its own words
+        days = sorted({item.jurisdiction.day_of(one.at) for one in told if one.type == gone})
+        with translation.override(settings.LANGUAGE_CODE):
+            return [_("(It had been withdrawn on %(day)s.)") % {"day": write_day(one)} for one in days]
 
     def _release(self, item: T, step: str, actor: Actor, at: datetime) -> T:
         item.state, item.reason = item.PUBLISHED, ""

@@ -69,6 +69,10 @@ class Publishable(models.Model):
         return record.urn(self.urn_kind, self.public_id)
 
     @property
+    def history_url(self) -> str:
+        return record.history_url(self.envelope["subject"])
+
+    @property
     def is_public(self) -> bool:
         return self.state != Publicity.DRAFT
 
