@@ -122,25 +122,23 @@ def can_fill(actor: Actor, response: Response, token: str = "") -> Decision:
     return YES
 
 
-def can_correct_response(actor: Actor, response: Response) -> Decision:
-    """Send other answers in place of those that an institution sent: that institution, while answers are taken."""
-    if not _is_theirs(actor, response, ""):
-        return no(_("Only whoever is answering this can change it."))
-    if not response.is_submitted or response.version.questionnaire.state == State.CLOSED:
-        return no(_("This questionnaire takes no answers now."))
-    return YES
-
-
 def can_begin_correction(actor: Actor, response: Response, owner: Owner | None, at: datetime) -> Decision:
     """Send another in its place: the institution whose answer counts, for as long as it could still answer."""
     questionnaire, asked = response.version.questionnaire, response.institution
     if not (isinstance(actor, Officer) and asked is not None and actor.institution_id == asked.current_id):
         return no(_("Only whoever is answering this can change it."))
-    if not response.is_submitted or response.merged_into_id or questionnaire.audience == Audience.ASKED:
+    if not response.is_submitted or response.merged_into_id:
         return no(_("This answer is not corrected here."))
     if not questionnaire.is_open:
         return no(_("This questionnaire takes no answers now."))
     return can_answer_now(questionnaire, owner, at)
+
+
+def can_correct_here(actor: Actor, response: Response, owner: Owner | None, at: datetime) -> Decision:
+    """Correct it on its own page: not what an institution was asked for, which is corrected where it was asked."""
+    allowed = can_begin_correction(actor, response, owner, at)
+    is_asked = response.version.questionnaire.audience == Audience.ASKED
+    return no(_("This answer is not corrected here.")) if allowed and is_asked else allowed
 
 
 def can_view_response(actor: Actor, response: Response, token: str = "") -> Decision:

@@ -18,7 +18,6 @@ from tequio.questionnaires.actions.questions import (
 )
 from tequio.questionnaires.actions.responses import (
     begin_correction,
-    correct_response,
     enter_response,
     pass_on_response,
     save_answers,

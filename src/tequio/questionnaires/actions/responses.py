@@ -148,25 +148,6 @@ def begin_correction(*, response: Response, reason: str, actor: Actor, at: datet
 
 @examine_first
 @transaction.atomic
-def correct_response(*, response: Response, given: Mapping[str, checks.Given], actor: Actor, at: datetime) -> Response:
-    """Send an institution's answers again, with those that are `given` changed. What it sent before stays."""
-    before = _lock_response(response)
-    require(policies.can_correct_response(actor, before))
-    made = Response(version=before.version, institution=before.institution, started_at=at, saved_at=at)
-    made.bindings, made.wording, made.language = before.bindings, before.wording, before.language
-    made.office = actor.office if isinstance(actor, Officer) else None
-    made.save()
-    kept = ("question_id", *_COLUMNS)
-    Answer.objects.bulk_create(Answer(response=made, **row) for row in before.answers.values(*kept))
-    asked = {one.code: one for one in made.version.questions.filter(code__in=list(given))}
-    _replace_answers(made, _read_values(asked, given), actor=actor, at=at)
-    _require_change(made, before)
-    _send_response(made, queries.sections_of(made.version), "", actor=actor, at=at)
-    return made
-
-
-@examine_first
-@transaction.atomic
 def enter_response(
     *,
     version: Version,

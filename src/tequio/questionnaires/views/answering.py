@@ -109,7 +109,7 @@ def correct(request: Request, public_id: str) -> HttpResponse:
     if not policies.can_view_response(request.actor, found):
         raise Http404
     asked, form = found.version.questionnaire, WithdrawalForm(posted(request))
-    require(policies.can_begin_correction(request.actor, found, queries.owner_of(asked), clock.now()))
+    require(policies.can_correct_here(request.actor, found, queries.owner_of(asked), clock.now()))
     form.fields["reason"].help_text = _("Whoever can read the answers reads your reason too.")
     return answer_form(
         request,

@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence.policies import can_take_again, can_take_back, can_take_review_back
 from tequio.kit.actor import Actor
+from tequio.kit.clock import now
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
@@ -65,7 +66,7 @@ def can_fill_format(actor: Actor, filled: FilledFormat) -> Decision:
 
 def can_correct_format(actor: Actor, filled: FilledFormat) -> Decision:
     """Correct a format that was sent: its institution, while the axis is public."""
-    allowed = questionnaires.can_correct_response(actor, filled.response)
+    allowed = questionnaires.can_begin_correction(actor, filled.response, None, now())
     if allowed and not is_public(filled.commitment):
         return no(_("This commitment is not public: nobody can report on it until it is."))
     return allowed

@@ -12,6 +12,8 @@ from django.urls import reverse
 from tequio.contributions.tests import worlds as talk
 from tequio.kit.policy import Denied, Refused
 from tequio.questionnaires.actions import Given
+from tequio.questionnaires.queries import responses_of
+from tequio.questionnaires.results.queries import results_of
 from tequio.tracking import actions
 from tequio.tracking.formats import actions as formats
 from tequio.tracking.queries.past import recall_commitments
@@ -123,3 +125,19 @@ def test_a_sent_format_is_corrected_and_leads_to_what_it_said(world, client_of, 
     assert before.get_absolute_url() in shown
     assert old.status_code == 200
     assert before.answers.get(question__code=code).number == 7
+
+
+def test_of_a_format_corrected_twice_only_the_last_answers_count(world, client_of, client, at) -> None:
+    filled, by = worlds.filled_format(world, at), {"actor": world.liaison, "at": at}
+    first, asked = filled.response, filled.format.questionnaire
+    code = first.answers.all()[0].question.code
+    for number in ("80", "8"):
+        filled = formats.correct_format(filled=filled, given={code: Given(text=number)}, reason=f"Eran {number}.", **by)
+
+    asked.refresh_from_db()
+    assert results_of(asked, None).counted == 1
+    assert list(responses_of(asked, world.coordination)) == [filled.response]
+    assert all(said in client.get(first.get_absolute_url()).text for said in ("ya no cuenta", "Eran 80."))
+    apart = f"{filled.response.get_absolute_url()}corregir/"
+    assert apart not in client_of(world.liaison).get(filled.response.get_absolute_url()).text
+    assert client_of(world.liaison).post(apart, {"reason": "Por fuera."}).status_code == 403

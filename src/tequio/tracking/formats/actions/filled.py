@@ -56,11 +56,13 @@ def submit_format(*, filled: FilledFormat, actor: Actor, at: datetime) -> Filled
 def correct_format(
     *, filled: FilledFormat, given: Mapping[str, questionnaires.Given], reason: str, actor: Actor, at: datetime
 ) -> FilledFormat:
-    """Change answers of a format that was sent, with a public reason; its page leads to what it said before."""
+    """Change answers of a format that was sent, with a public reason. What it said before stays, and counts no more."""
     filled = _lock_filled_format(filled)
     require(policies.can_correct_format(actor, filled))
     before, why = filled.response, take_reason(reason)
-    filled.response = questionnaires.correct_response(response=before, given=given, actor=actor, at=at)
+    copy = questionnaires.begin_correction(response=before, reason=why, actor=actor, at=at)
+    questionnaires.save_answers(response=copy, given=given, actor=actor, at=at)
+    filled.response = questionnaires.submit_response(response=copy, actor=actor, at=at)
     _note_correction(filled, before.submitted_at, at, was="sent", reason=why, response=before.public_id)
     said: dict[str, Any] = {"text": filled.response.sha256, "was": before.sha256, "why": hash_text(why)}
     record(FormatCorrected(**_event_fields(filled), institution=filled.institution.urn, **said), actor=actor, at=at)
