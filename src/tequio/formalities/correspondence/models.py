@@ -160,12 +160,17 @@ class Annex(models.Model):
 class Note(models.Model):
     """What a filing office writes on a letter, with the day and hour that the paper says. It is never rewritten."""
 
+    STANDING = models.Q(correction=None, struck_on=None)
+
     public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     on = models.DateField()
     time = models.TimeField(null=True, blank=True)
     corrects = models.OneToOneField("self", on_delete=models.PROTECT, null=True, blank=True, related_name="correction")
     reason = models.TextField(blank=True)
     noted_at = models.DateTimeField()
+    # When it was struck out, as one that does not belong on this letter, and why.
+    struck_on = models.DateField(null=True, blank=True)
+    struck_why = models.TextField(blank=True)
 
     class Meta:
         abstract = True

@@ -34,6 +34,7 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_ONE}/sellar/{_NOTE}/$", filing.stamp_letter, name="correct_stamp"),
     re_path(rf"{_ONE}/turnar/$", filing.route_letter, name="route_letter"),
     re_path(rf"{_ONE}/turnar/{_NOTE}/$", filing.route_letter, name="correct_routing"),
+    re_path(rf"{_ONE}/anular/{_NOTE}/$", filing.strike_note, name="strike_note"),
     re_path(rf"{_ONE}/atender/{_NOTE}/$", filing.settle_routing, name="settle_routing"),
     re_path(rf"{_ONE}/escaneo/$", filing.attach_file, {"is_scan": True}, name="scan_letter"),
     re_path(rf"{_ONE}/anexar/$", filing.attach_file, name="annex_letter"),

@@ -105,8 +105,30 @@ def test_three_dates_and_a_wrong_stamp_is_corrected_by_another(world, at) -> Non
         assert made.open_metadata()["{http://www.aiim.org/pdfua/ns/id/}part"] == "1"
 
 
+def test_a_stamp_on_the_wrong_letter_is_struck_out_with_a_reason_and_stays_in_sight(world, at) -> None:
+    who, letter = {"actor": world.coordination, "at": at}, worlds.published(world, at, dated_on=date(2023, 6, 1))
+    said, keeper = {"office": "Oficialía de Partes", "on": date(2023, 6, 9)}, browse(world.coordination)
+    wrong, page = actions.stamp_letter(letter=letter, values=said, **who), letter.get_absolute_url()
+    url, facts = f"{page}anular/{wrong.public_id}/", record.feed().count()
+    assert [url in one.get(page).text for one in (keeper, Client())] == [True, False]
+
+    typed = (" ", "Era del oficio 7, de ana@example.org.", "Otra vez.")
+    assert [keeper.post(url, {"reason": one}).status_code for one in typed] == [422, 302, 302]
+
+    assert (record.feed().count(), url in keeper.get(page).text) == (facts + 1, False)
+    served = Client().get(page.rstrip("/") + ".json")
+    assert sha256(served.content).hexdigest() in bytes(record.feed().latest("pk").entry).decode()
+    for shown in (Client().get(page).text, served.text, str(papers.build_stamped_copy(letter, is_whole=False))):
+        assert [one in shown for one in ("Oficialía de Partes", "Era del oficio 7", "ana@")] == [True, True, False]
+    assert Client().get("/nl/oficios.json").json()["records"][0]["received_on"] is None
+    actions.route_letter(letter=letter, values={"post": "Jurídico", "on": date(2023, 6, 2)}, **who)
+    with pytest.raises(Refused):
+        actions.stamp_letter(letter=letter, values=said | {"reason": "Errata."}, corrects=wrong, **who)
+    assert actions.stamp_letter(letter=letter, values=said, **who) != wrong
+
+
 @pytest.mark.slow
-@pytest.mark.parametrize("ending", ["seen", "answered", "corrected"])
+@pytest.mark.parametrize("ending", ["seen", "answered", "corrected", "struck"])
 def test_a_turned_letter_stands_on_a_desk_until_it_ends(world, at, ending) -> None:
     who, letter, liaison = {"actor": world.coordination, "at": at}, worlds.registered(world, at), browse(world.liaison)
     assert liaison.get(letter.get_absolute_url()).status_code == 404
@@ -123,12 +145,14 @@ def test_a_turned_letter_stands_on_a_desk_until_it_ends(world, at, ending) -> No
         actions.settle_routing(routing=routing, outcome="Hecho.", actor=world.liaison, at=at)
     elif ending == "answered":
         actions.issue_letter(letter=draft, **who)
+    elif ending == "struck":
+        actions.strike_note(note=routing, reason="Era de otro oficio.", **who)
     else:
         other = said | {"office": world.other_liaison.office, "reason": "Era de otra."}
         actions.route_letter(letter=letter, values=other, corrects=routing, **who)
 
     assert duties_of(world.liaison, at) == []
-    assert liaison.get(letter.get_absolute_url()).status_code == (404 if ending == "corrected" else 200)
+    assert liaison.get(letter.get_absolute_url()).status_code == (404 if ending in ("corrected", "struck") else 200)
 
 
 def test_publishing_a_letter_does_not_publish_a_scan_that_nobody_has_seen(world, at) -> None:

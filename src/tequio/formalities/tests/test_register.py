@@ -83,6 +83,7 @@ def test_a_letter_is_read_by_its_institution_the_filing_office_and_whom_it_was_r
         "unit": w.unit,
         "institution": w.unit.institution,
         "routing": routing,
+        "note": routing,
         "file": file,
     }
     for letter in (put(w.letter, is_public=False), clone(w.letter, unit=w.unit, state="draft")):

@@ -17,7 +17,13 @@ from tequio.formalities.correspondence.actions.issuing import (
     issue_letter,
     request_signature,
 )
-from tequio.formalities.correspondence.actions.noting import pass_on_letters, route_letter, settle_routing, stamp_letter
+from tequio.formalities.correspondence.actions.noting import (
+    pass_on_letters,
+    route_letter,
+    settle_routing,
+    stamp_letter,
+    strike_note,
+)
 from tequio.formalities.correspondence.actions.stationery import (
     delete_template,
     save_template,

@@ -1,4 +1,4 @@
-"""Stamps and routings: they are added, and a wrong one is corrected by another."""
+"""Stamps and routings: they are added, and a wrong one is corrected by another or struck out."""
 
 from __future__ import annotations
 
@@ -38,7 +38,7 @@ def stamp_letter(
         "office": _take_words(values, "office", LONGEST_LINE, is_needed=True),
         "annexes": _take_words(values, "annexes", LONGEST_LINE),
     }
-    if (same := letter.stamps.filter(**said, correction=None).first()) and corrects in (None, same):
+    if (same := letter.stamps.filter(Stamp.STANDING, **said).first()) and corrects in (None, same):
         return same
     stamp = letter.stamps.create(**said, **_take_correction(letter.stamps, corrects, values), noted_at=at)
     _state_change(letter, "stamped", actor, at)
@@ -67,11 +67,24 @@ def route_letter(
         "due_on": values.get("due_on"),
     }
     _check_routing(letter, said, corrects)
-    if (same := letter.routings.filter(**said, correction=None, seen_on=None).first()) and corrects in (None, same):
+    if (same := letter.routings.filter(Routing.STANDING, **said, seen_on=None).first()) and corrects in (None, same):
         return same
     routing = letter.routings.create(**said, **_take_correction(letter.routings, corrects, values), noted_at=at)
     _state_change(letter, "routed", actor, at)
     return routing
+
+
+@transaction.atomic
+def strike_note(*, note: Stamp | Routing, reason: str, actor: Actor, at: datetime) -> None:
+    """Say that a stamp or a routing does not belong on its letter, where it stays. Once more changes nothing."""
+    letter = _lock_letter(note.letter)
+    require(policies.can_note_letter(actor, letter))
+    row = type(note).objects.filter(pk=note.pk)
+    if row.exclude(struck_on=None).exists():
+        return
+    why = _take_correction(row, note, {"reason": reason})["reason"]
+    row.update(struck_on=letter.jurisdiction.day_of(at), struck_why=why)
+    _state_change(letter, "struck", actor, at)
 
 
 @transaction.atomic
@@ -115,7 +128,7 @@ def _take_moment(letter: Letter, values: Mapping[str, Any], at: datetime) -> dic
 def _check_routing(letter: Letter, said: Mapping[str, Any], corrects: Routing | None) -> None:
     if not said["post"]:
         raise Refused("office", _("Choose a role, or write the post it was referred to."))
-    first = letter.stamps.filter(correction=None).order_by("on").first()
+    first = letter.stamps.filter(Stamp.STANDING).order_by("on").first()
     if first and said["on"] < first.on:
         raise Refused("on", _("It was received on %(when)s: it cannot have been referred earlier.") % {"when": first})
     is_inherited = corrects and corrects.is_stranded and corrects.due_on == said["due_on"]  # what was late stays late
@@ -126,6 +139,6 @@ def _check_routing(letter: Letter, said: Mapping[str, Any], corrects: Routing | 
 def _take_correction(notes: Any, corrects: Stamp | Routing | None, values: Mapping[str, Any]) -> dict[str, Any]:
     if corrects is None:
         return {}
-    if not notes.filter(pk=corrects.pk, correction=None).exists():
+    if not notes.filter(corrects.STANDING, pk=corrects.pk).exists():
         raise Refused(None, _("Somebody corrected this already. Look at the letter again."))
     return {"corrects": corrects, "reason": _take_words(values, "reason", LONGEST_NOTE, is_needed=True)}

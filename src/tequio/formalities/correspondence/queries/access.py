@@ -57,7 +57,7 @@ def _in_hands_of(actor: Actor) -> Q:
     """The letters that an actor reads whole: those that it keeps, and those that were rightly turned to its office."""
     if not isinstance(actor, Officer):
         return _kept_by(actor)
-    turned = Routing.objects.filter(Q(office=actor.office) | _passed_to(actor), correction=None)
+    turned = Routing.objects.filter(Q(office=actor.office) | _passed_to(actor), Routing.STANDING)
     return _kept_by(actor) | Q(pk__in=turned.values("letter"))
 
 
@@ -116,9 +116,9 @@ def search_letters(letters: QuerySet[Letter], text: str, *, is_whole: bool) -> S
 
 
 def waiting_routings() -> QuerySet[Routing]:
-    """Return the routings that wait: not corrected, not seen to, and of a letter in force that nobody answered."""
+    """Return the routings that wait: standing, not seen to, and of a letter in force that nobody answered."""
     answers = Letter.objects.filter(answers=OuterRef("letter"), state=LetterState.FILED)
-    return Routing.objects.filter(~Exists(answers), correction=None, seen_on=None, letter__state=LetterState.FILED)
+    return Routing.objects.filter(~Exists(answers), Routing.STANDING, seen_on=None, letter__state=LetterState.FILED)
 
 
 def routings_on_desk(officer: Officer) -> QuerySet[Routing]:

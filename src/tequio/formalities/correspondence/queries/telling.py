@@ -28,19 +28,19 @@ def read_words(letter: Letter, *, is_whole: bool = False) -> dict[str, str]:
 
 
 def list_notes(notes: Iterable[N]) -> list[tuple[N, bool]]:
-    """Return the stamps or the routings of a letter, each with whether a later one corrects it."""
+    """Return the stamps or the routings of a letter, each with whether it was corrected or struck out."""
     found = list(notes)
     wrong = {one.corrects_id for one in found}
-    return [(one, one.pk in wrong) for one in found]
+    return [(one, one.pk in wrong or bool(one.struck_on)) for one in found]
 
 
 def list_standing(notes: Iterable[N]) -> list[N]:
-    """Return those that nothing corrects."""
+    """Return those that were neither corrected nor struck out."""
     return [one for one, is_wrong in list_notes(notes) if not is_wrong]
 
 
 def describe_notes(letter: Letter) -> list[tuple[list[str], Stamp | Routing, bool]]:
-    """Return the lines of each stamp and then of each routing, with the row and whether a later one corrects it."""
+    """Return the lines of each stamp and then of each routing, with the row and whether it no longer stands."""
     found: list[tuple[list[str], Stamp | Routing, bool]] = []
     for stamp, is_wrong in list_notes(letter.stamps.all()):
         annexes = gettext("With these annexes: %(annexes)s") % {"annexes": stamp.annexes} if stamp.annexes else ""
@@ -49,7 +49,11 @@ def describe_notes(letter: Letter) -> list[tuple[list[str], Stamp | Routing, boo
         found.append(([gettext("Referred to"), routing.post, str(routing)], routing, is_wrong))
     for lines, note, is_wrong in found:
         lines.append(gettext("It corrects an earlier one: %(reason)s") % {"reason": note.reason} if note.reason else "")
-        lines.append(gettext("No longer valid: a later one corrects it.") if is_wrong else "")
+        if note.struck_on:
+            told = {"day": spell_day(note.struck_on), "reason": note.struck_why}
+            lines.append(gettext("No longer valid: it was struck out on %(day)s. Reason: %(reason)s") % told)
+        elif is_wrong:
+            lines.append(gettext("No longer valid: a later one corrects it."))
         lines[:] = filter(None, lines)
     return found
 
@@ -58,6 +62,7 @@ def _tell_notes(notes: Iterable[N], *names: str) -> list[dict[str, str]]:
     return [
         {name: cut_private(getattr(one, name)) for name in (*names, "reason")}
         | {"on": one.on.isoformat(), "time": one.hour, "state": "corrected" if is_wrong else "standing"}
+        | ({"struck_on": one.struck_on.isoformat(), "struck_why": cut_private(one.struck_why)} if one.struck_on else {})
         for one, is_wrong in list_notes(notes)
     ]
 

@@ -13,7 +13,7 @@ from django.utils.translation import gettext as _
 
 from tequio.formalities.correspondence import actions, forms, policies
 from tequio.formalities.correspondence.lists import REGISTER
-from tequio.formalities.correspondence.models import Letter
+from tequio.formalities.correspondence.models import Letter, Routing
 from tequio.formalities.correspondence.views.reading import find_letter, link_letter
 from tequio.kit.clock import now
 from tequio.kit.policy import require
@@ -79,6 +79,19 @@ def route_letter(request: Request, public_id: str, note_id: str = "") -> HttpRes
     form = forms.RoutingForm(posted(request), letter=letter, corrects=wrong, initial=_tell_moment(request))
     title = _("Correct the routing by another") if wrong else _("Refer the letter")
     return _answer_on(request, letter, form, partial(actions.route_letter, letter=letter, corrects=wrong), title=title)
+
+
+@login_required
+def strike_note(request: Request, public_id: str, note_id: str) -> HttpResponse:
+    """Strike out a stamp or a routing that does not belong on a letter."""
+    letter = find_letter(request, public_id)
+    require(policies.can_note_letter(request.actor, letter))
+    note = letter.stamps.filter(public_id=note_id).first() or get_object_or_404(letter.routings, public_id=note_id)
+    said = {"who": note.post if isinstance(note, Routing) else note.office, "when": note}
+    lede = _("%(who)s, %(when)s. It no longer counts, and stays on the letter, struck out, with your reason.") % said
+    form, strike = forms.LetterReasonForm(posted(request)), partial(actions.strike_note, note=note)
+    title = _("Strike it out: it does not belong on this letter")
+    return _answer_on(request, letter, form, strike, title=title, lede=lede, button=_("Strike it out"), is_danger=True)
 
 
 @login_required
