@@ -79,7 +79,7 @@ class Keeper:
 
     def list_facts(self, flow: Workflow) -> list[tuple[str, str | None]]:
         """Return the facts of the workflow that were stated meanwhile, each with the hash of its reason."""
-        names = {one.name for one in (flow.published, flow.corrected, flow.withdrawn) if one}
+        names = {one.name for one in (flow.published, flow.corrected, flow.withdrawn, flow.restored) if one}
         found = Entry.objects.filter(pk__gt=self.last, type__in=names).order_by("pk")
         return [(one.type, json.loads(bytes(one.entry))["data"].get("why")) for one in found]
 
@@ -91,7 +91,7 @@ def test_every_workflow_has_its_pages() -> None:
     assert [one for one in kinds if not any(isinstance(flow, one) for flow in WORKFLOWS)] == []
 
 
-@each(has_drafts)
+@each(lambda flow: has_drafts(flow) and flow.model.__name__ != "Dataset")  # it goes out with its first version
 def test_a_draft_is_private_until_it_is_published_once(standing: SimpleNamespace, flow: Workflow) -> None:
     keeper = Keeper(standing, flow, "publish", is_public=False)
     url = keeper.item.get_absolute_url()
@@ -102,6 +102,8 @@ def test_a_draft_is_private_until_it_is_published_once(standing: SimpleNamespace
     asked = keeper.browser.get(keeper.item.get_step_url("publish"))
     assert asked.status_code == 200
     seen = {one.name: one.value() for one in asked.context["form"].hidden_fields()}
+    needed = [one for one in asked.context["form"].visible_fields() if one.field.required]
+    seen |= {one.name: AT.date() for one in needed}  # a day is also a text, and a tick
     assert keeper.list_facts(flow) == []
     for _twice in range(2):
         assert keeper.post("publish", **seen | {"revision": keeper.item.revision}).status_code == 200
@@ -171,6 +173,10 @@ def test_a_withdrawal_is_taken_back_in_the_open(standing: SimpleNamespace, flow:
         keeper.post("publish", reason="Se retiró por error.")
 
     stated = [name for name, _why in keeper.list_facts(flow)]
+    if flow.restored:
+        assert stated == [flow.withdrawn.name, flow.restored.name]
+        assert all(one in keeper.read_page(Client()) for one in ("Sobra.", "Se retiró por error."))
+        return
     assert stated == [flow.withdrawn.name, flow.published.name, flow.corrected.name]
     again = type(keeper.item)._base_manager.get(pk=keeper.item.pk)
     last = Entry.objects.filter(type=flow.corrected.name).latest("pk")

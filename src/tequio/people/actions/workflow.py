@@ -24,7 +24,6 @@ from tequio.kit.reason import take_reason
 from tequio.kit.row import find_holders
 from tequio.people.models import Jurisdiction, Publishable, refuse_deletion
 from tequio.people.policies import coordinates
-from tequio.people.vocab import Publicity
 from tequio.record.actions import audit, record
 from tequio.record.queries import entries_of
 
@@ -44,6 +43,7 @@ class Workflow(Generic[T]):
     published: ClassVar[type[Fact]]
     corrected: ClassVar[type[Fact] | None] = None  # without it, what is public stays as it is
     withdrawn: ClassVar[type[Fact] | None] = None  # without it, what is public stays public
+    restored: ClassVar[type[Fact] | None] = None  # without it, the publication is stated again, and a correction
     erases: ClassVar[bool] = False  # withdrawing erases what it said, so it cannot be published again
     cites_revision: ClassVar[bool] = False  # its text holds its revision or its reason
 
@@ -141,7 +141,7 @@ class Workflow(Generic[T]):
     @property
     def is_restorable(self) -> bool:
         """Whether a withdrawal can be taken back."""
-        return bool(self.corrected and self.withdrawn) and not self.erases
+        return bool((self.corrected or self.restored) and self.withdrawn) and not self.erases
 
     def check_unused(self, item: T) -> None:
         """Raise Refused while something else belongs to it. Its page says so instead of offering to delete it."""
@@ -151,7 +151,7 @@ class Workflow(Generic[T]):
     def find_obstacle(self, item: T, step: str, at: datetime) -> str:
         """Return why "publish", "restore" or "delete" would be refused now whatever is typed, or nothing."""
         tried = copy(item)
-        tried.state = item.PUBLISHED
+        tried.move_to(item.PUBLISHED)
         try:
             if step == "delete":
                 self.check_unused(item)
@@ -232,22 +232,27 @@ class Workflow(Generic[T]):
         require(self.can_request(actor, item, "withdraw"))
         if item.is_withdrawn or not self.withdrawn:
             return item
-        item.state, item.reason = Publicity.WITHDRAWN, take_reason(reason) if self.asks_reason(actor, item) else ""
+        item.move_to(item.WITHDRAWN, take_reason(reason) if self.asks_reason(actor, item) else "")
         self.prepare(item, "withdraw", actor, at)
         return self._record(self.withdrawn, item, actor, at)
 
     @transaction.atomic
     def restore(self, *, item: T, reason: str, actor: Actor, at: datetime) -> T:
-        """Publish again what was withdrawn. A correction follows that says so and why, as every monitor understands."""
+        """Publish again what was withdrawn. Its reason then says why it had been withdrawn, and why it returns."""
         item = self.lock(item)
         require(self.can_request(actor, item, "restore"))
         if item.stands:
             return item
         with translation.override(settings.LANGUAGE_CODE):  # it is kept, and read by everybody
             said = _("It had been withdrawn (“%(why)s”) and was published again. Reason: %(reason)s")
-            if not item.reason:
+            if not item.why_withdrawn:
                 said = _("It had been withdrawn and was published again. Reason: %(reason)s")
-        told = said % {"why": item.reason, "reason": take_reason(reason)}
+        told = said % {"why": item.why_withdrawn, "reason": take_reason(reason)}
+        if self.restored:
+            item.move_to(item.PUBLISHED, told)
+            self.check_return(item, at)
+            self.prepare(item, "restore", actor, at)
+            return self._record(self.restored, item, actor, at)
         return self.save_revision(self._release(item, "restore", actor, at), told, None, actor, at)
 
     # Steps of those actions, which a kind's own actions may take, too.
@@ -278,7 +283,7 @@ class Workflow(Generic[T]):
         if not (self.withdrawn and self.corrected):
             return []
         gone = self.withdrawn.name
-        rows = entries_of(item.envelope["subject"]).filter(type__in=[gone, self.corrected.name])
+        rows = entries_of(item.envelope["subject"]).filter(type__in=[gone, (self.restored or self.corrected).name])
         own = (one for one in rows if one.stated and item.urn in (one.subject, *one.stated.data.values()))
         told = dropwhile(lambda one: one.type == gone, own)  # the one that is being taken back has its own words
         days = sorted({item.jurisdiction.day_of(one.at) for one in told if one.type == gone})
@@ -286,7 +291,7 @@ class Workflow(Generic[T]):
             return [_("(It had been withdrawn on %(day)s.)") % {"day": write_day(one)} for one in days]
 
     def _release(self, item: T, step: str, actor: Actor, at: datetime) -> T:
-        item.state, item.reason = item.PUBLISHED, ""
+        item.move_to(item.PUBLISHED)
         (self.check_return if step == "restore" else self.check_ready)(item, at)
         self.prepare(item, step, actor, at)
         return self._record(self.published, item, actor, at)

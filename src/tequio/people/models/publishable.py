@@ -40,6 +40,7 @@ class Publishable(models.Model):
     NOUN: ClassVar[str]  # in its address
     ROUTE: ClassVar[str]  # the names of the addresses that publish, change, withdraw and delete it: "room:{}_noun"
     PUBLISHED: ClassVar[str] = Publicity.PUBLISHED  # its `state` once it is public
+    WITHDRAWN: ClassVar[str] = Publicity.WITHDRAWN  # and once it is withdrawn
     TOLD: ClassVar[tuple[str, ...]]  # the fields of its form, and of its public text
     RELATED: ClassVar[tuple[str, ...]] = ()  # what is read with it
     PROMOTES: ClassVar[bool] = False  # if so, it is described to the electoral guard; else it only informs
@@ -82,7 +83,11 @@ class Publishable(models.Model):
 
     @property
     def is_withdrawn(self) -> bool:
-        return self.state == Publicity.WITHDRAWN
+        return self.state == self.WITHDRAWN
+
+    @property
+    def why_withdrawn(self) -> str:
+        return self.reason
 
     @property
     def public_data(self) -> dict[str, Any]:
@@ -106,6 +111,10 @@ class Publishable(models.Model):
     @property
     def is_withdrawable(self) -> Decision:
         return YES if self.is_public else no(_("It is a draft: delete it instead."))
+
+    def move_to(self, state: str, reason: str = "") -> None:
+        """Make it `PUBLISHED`, or `WITHDRAWN` for a reason."""
+        self.state, self.reason = state, reason
 
     def get_step_url(self, step: str) -> str:
         """Return the address at which it is published, changed, withdrawn or deleted."""

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Mapping
 from copy import copy
 from dataclasses import dataclass, field
 from functools import cache, partial
@@ -50,11 +50,13 @@ class WorkflowPages:
 
     Both functions take the request and the arguments of its address. `find` returns the thing, or raises Http404;
     `find_list` returns where one goes once it is deleted, or is the name of the field that holds what it belongs to.
+    `words` returns what the page of a step says otherwise of a thing, as arguments of `answer_form`.
     """
 
     workflow: Any
     find: Callable[..., Any]
     find_list: Callable[..., str] | str
+    words: Callable[[Any, str], Mapping[str, Any]] = lambda item, step: {}
 
     def offer(self, request: Any, item: Any) -> Buttons:
         """Return the steps that the reader can take now, and no other."""
@@ -124,6 +126,8 @@ class WorkflowPages:
     def _restore(self, request: Any, item: Any) -> HttpResponse:
         require(self.workflow.can_restore(request.actor, item))
         lede = _("It returns as it was. The public record keeps that it was withdrawn.")
+        if self.workflow.can_change(request.actor, item):
+            lede = _("It returns as it is now. The public record keeps that it was withdrawn.")
         form, told = WithdrawalForm(posted(request)), {"lede": lede, "done": _("Everybody can read it now.")}
         return self._ask(request, item, "restore", form, _("Publish “%(name)s” again?"), _("Publish again"), **told)
 
@@ -148,16 +152,14 @@ class WorkflowPages:
     ) -> HttpResponse:
         action, warnings = partial(getattr(self.workflow, step), item=item), self._warn(item, step)
         warnings += [Link(one, "") for one in more.pop("losses", ())]
-        title = question % {"name": item}
-        return answer_form(
-            request, form, action, title=title, button=button, warnings=warnings, back=link_to(item), **more
-        )
+        told = {"title": question % {"name": item}, "button": button, "warnings": warnings, "back": link_to(item)}
+        return answer_form(request, form, action, **{**told, **more, **self.words(item, step)})
 
     def _warn(self, item: Any, step: str) -> list[Link]:
         said = list(self.workflow.list_warnings(item, step))
         if step == "publish" and not self.workflow.withdrawn:
             said.append(_("Once it is public, it cannot be withdrawn."))
-        return [Link(one, "") for one in said]
+        return [one if isinstance(one, Link) else Link(one, "") for one in said]
 
 
 def link_to(item: Any) -> Link:
