@@ -48,6 +48,12 @@ def can_edit_version(actor: Actor, version: Version) -> Decision:
     return can_manage_questionnaires(actor, version.questionnaire.jurisdiction_id)
 
 
+def can_reword_questions(actor: Actor, questionnaire: Questionnaire) -> Decision:
+    """Publish other words for a question at once: coordination, while it is open, as publishing would leave it."""
+    allowed = can_manage_questionnaires(actor, questionnaire.jurisdiction_id)
+    return no(_("This questionnaire is not open.")) if allowed and not questionnaire.is_open else allowed
+
+
 def can_view_questionnaire(actor: Actor, questionnaire: Questionnaire) -> Decision:
     """See what it asks: anybody once it was published; before, coordination."""
     if questionnaire.state != State.DRAFT:

@@ -125,6 +125,12 @@ def list_published(question: Question) -> list[Question]:
     return list(Question.objects.filter(version__in=versions, code=question.code).order_by("-version__number"))
 
 
+def list_words(question: Question) -> dict[str, str]:
+    """Return what a question says, by a name for each piece: text, help, `rows:` or `options:` and a code."""
+    lines = {f"{box}:{one['code']}": one["label"] for box in ("rows", "options") for one in getattr(question, box)}
+    return {"text": question.text, "help": question.help} | lines
+
+
 def sections_of(version: Version) -> list[Section]:
     """Return a version's sections with their questions, in order, in two queries."""
     questions = Question.objects.order_by("order", "pk")

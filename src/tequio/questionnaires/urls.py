@@ -40,6 +40,7 @@ urlpatterns = [
     re_path(rf"{_ONE}secciones/(?P<section_id>\d{{1,18}})/$", editing.section, name="edit_section"),
     re_path(rf"{_ONE}secciones/(?P<section_id>\d{{1,18}})/nueva/$", editing.question, name="add_question"),
     re_path(rf"{_ONE}preguntas/(?P<question_id>\d{{1,18}})/$", editing.question, name="edit_question"),
+    re_path(rf"{_ONE}preguntas/(?P<question_id>\d{{1,18}})/errata/$", editing.reword, name="reword"),
     re_path(rf"{_ONE}{_PART}quitar/$", editing.remove, name="remove"),
     re_path(rf"{_ONE}{_PART}mover/$", editing.move, name="move"),
     re_path(rf"{_ONE}{_PART}condicion/$", conditions.condition, name="condition"),

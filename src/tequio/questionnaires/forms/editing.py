@@ -197,6 +197,19 @@ class QuestionForm(ValuesForm):
         return [(field, " ".join(sorted(_KINDS_OF.get(field.name, ())))) for field in self]
 
 
+class RewordingForm(ValuesForm):
+    """The words of a published question. Each option has a field of its own, so none is taken for another."""
+
+    text = forms.CharField(label=_("Question"), widget=_FEW, max_length=2000)
+    help = forms.CharField(label=_("Help"), widget=_FEW, required=False, max_length=2000)
+
+    def __init__(self, data: Any = None, *, words: Mapping[str, str]) -> None:
+        super().__init__(data, initial=dict(words))
+        for name, said in words.items():
+            label = _("Row “%(label)s”") if name.startswith("rows:") else _("Option “%(label)s”")
+            self.fields.setdefault(name, forms.CharField(label=label % {"label": said}, max_length=2000))
+
+
 class PlaceForm(RefusableForm):
     """Where something goes in its list."""
 

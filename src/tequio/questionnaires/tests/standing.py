@@ -18,6 +18,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     worlds_results.crowd(counted, at, [said] * 15, channel="paper", sex="women")
     world.counted_survey = counted.questionnaire
     world.open_survey = answering.open_survey(world, at, naming="optional", asks_profile=True)
+    world.live_question_key = world.response.version.questions.first().pk
     world.paper_sheet = answering.type_sheet(world.open_survey, world, at, park="yes")
     world.survey_draft = worlds.questionnaire(world, at, title="Un borrador")
     version = world.survey_draft.versions.get()

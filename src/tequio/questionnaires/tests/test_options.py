@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from functools import partial
+
 import pytest
 from django.urls import reverse
 from lxml import html
@@ -13,6 +15,7 @@ from tequio.questionnaires.models import Question
 from tequio.questionnaires.results.exports import list_results
 from tequio.questionnaires.results.queries import results_of
 from tequio.questionnaires.tests.worlds_results import crowd, list_options, survey
+from tests.refusals import denied, refused
 
 pytestmark = pytest.mark.postgres
 SLIPPED = list_options(agua="Agua", trasnporte="Trasnporte")
@@ -66,6 +69,57 @@ def test_a_mended_word_is_asked_about_and_stays_one_row(here, at, client_of):
     assert [row["former_answer"] for row in list_results(results_of(asked, None))] == ["", "Trasnporte", None]
     told = client.get(f"/api/v1/questionnaires/{asked.public_id}/results").json()
     assert told["tables"][0]["cells"][1]["former_labels"] == ["Trasnporte"]
+
+
+@pytest.mark.slow
+def test_a_typo_is_mended_on_the_third_page_and_stays_one_row(here, at, client_of):
+    first = survey(here, at, [NEED])
+    crowd(first, at, [{"need": "trasnporte"}] * 10)
+    client, url = client_of(here.coordination), first.questionnaire.get_absolute_url()
+    for link in ("Editar", "¿Qué falta?"):
+        [url] = html.fromstring(client.get(url).text).xpath("//main//a[normalize-space()=$said]/@href", said=link)
+    typed = dict(html.fromstring(client.get(url).text).xpath("//main//form")[0].form_values())
+
+    for _twice in range(2):
+        assert client.post(url, typed | {"options:trasnporte": "Transporte"}).status_code == 302
+
+    second = queries.version_in_force(first.questionnaire)
+    crowd(second, at, [{"need": "trasnporte"}] * 10)
+    assert (second.number, first.questions.get().options) == (2, SLIPPED)
+    assert read_cells(here, second)[0] == [("Agua", 0), ("Transporte", 20, "Trasnporte")]
+    late = client.post(url, typed | {"options:agua": "Agua potable"}).text
+    assert ("Alguien más guardó" in late, 'value="Agua potable"' in late) == (True, True)
+
+
+def test_a_version_in_the_writing_stays_private_and_loses_the_typo_too(here, at):
+    first, by = survey(here, at, [NEED]), {"actor": here.coordination, "at": at}
+    begun = begin_version(here, first, at)
+    actions.save_question(section=begun.section, question=begun, values={"text": "¿Qué urge?"}, **by)
+
+    values = {"text": "¿Qué hace falta?", "options:trasnporte": "Transporte"}
+    actions.reword_question(question=first.questions.get(), values=values, **by)
+
+    later = queries.versions_of(first.questionnaire)[:2]
+    assert [(one.number, one.is_published, *queries.list_words(one.questions.get()).values()) for one in later] == [
+        (3, False, "¿Qué urge?", "", "Agua", "Transporte"),
+        (2, True, "¿Qué hace falta?", "", "Agua", "Transporte"),
+    ]
+
+
+def test_rewording_swaps_no_options_and_reopens_nothing(here, at):
+    first, by = survey(here, at, [NEED]), {"actor": here.coordination, "at": at}
+    reword = partial(actions.reword_question, question=first.questions.get(), **by)
+    with refused("already has these words", "options:agua"):
+        reword(values={"options:agua": "Trasnporte", "options:trasnporte": "Agua"})
+    with refused("left empty", "options:agua"):
+        reword(values={"options:agua": " "})
+    with refused("No word changed"):
+        reword(values={"options:agua": "Agua"})
+    with denied("Only the coordination"):
+        reword(values={"text": "¿Qué?"}, actor=here.liaison)
+    actions.close_questionnaire(questionnaire=first.questionnaire, **by)
+    with denied("is not open"):
+        reword(values={"text": "¿Qué?"})
 
 
 @pytest.mark.parametrize("kind", ["single", "multiple", "ranking"])

@@ -8,16 +8,17 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
-from django.shortcuts import redirect
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_POST
 
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.questionnaires import actions, languages, policies, queries
-from tequio.questionnaires.forms import PlaceForm, QuestionForm, QuestionnaireForm, SectionForm
+from tequio.questionnaires.forms import PlaceForm, QuestionForm, QuestionnaireForm, RewordingForm, SectionForm
 from tequio.questionnaires.forms.saying import quote_questions
 from tequio.questionnaires.lists import QUESTIONNAIRES
 from tequio.questionnaires.models import Question, Questionnaire, Section, Version
@@ -27,6 +28,8 @@ from tequio.web.forms import posted, read_obstacle, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
+
+_TRANSLATED = gettext_lazy("This question is translated: see that its translations still say the same.")
 
 
 @login_required
@@ -71,7 +74,7 @@ def edit(request: Request, public_id: str) -> HttpResponse:
         form=form,
         version=version,
         **(_describe_draft(version) if version else {}),
-        versions=queries.versions_of(found),
+        **_describe_published(found),
     )
 
 
@@ -111,12 +114,29 @@ def question(request: Request, public_id: str, section_id: int = 0, question_id:
         with form.showing_refusals():
             by: dict[str, Any] = {"actor": request.actor, "at": clock.now()}
             made = actions.save_question(section=into, question=old, **form.arguments, **by)
-            if old and made.translations and _list_words(made) != _list_words(old):
-                messages.warning(
-                    request, _("This question is translated: see that its translations still say the same.")
-                )
+            if old and made.translations and queries.list_words(made) != queries.list_words(old):
+                messages.warning(request, _TRANSLATED)
             return _return_to_editor(version.questionnaire)
     return page(request, "questionnaires/question.html", form=form, questionnaire=version.questionnaire, question=old)
+
+
+@login_required
+def reword(request: Request, public_id: str, question_id: int) -> HttpResponse:
+    """Correct the words of a published question, and publish them at once."""
+    found = questionnaire_to_edit(request, public_id)
+    require(policies.can_reword_questions(request.actor, found))
+    old = get_object_or_404(Question, pk=question_id, version__questionnaire=found, version__published_at__isnull=False)
+    return answer_form(
+        request,
+        RewordingForm(posted(request), words=queries.list_words(old)),
+        partial(actions.reword_question, question=old),
+        title=_("Correct a typo"),
+        lede=_("It is published at once, as a new version. Each option keeps its answers: do not change its meaning."),
+        warnings=[Link(_TRANSLATED, "")] if old.translations else [],
+        button=_("Publish the correction"),
+        back=link_editor(found),
+        done=_("The correction is published, as a new version."),
+    )
 
 
 @login_required
@@ -170,8 +190,11 @@ def change_state(request: Request, public_id: str, to: str) -> HttpResponse:
     return _return_to_editor(found)
 
 
-def _list_words(question: Question) -> tuple[Any, ...]:
-    return question.text, question.help, question.labels, question.row_labels
+def _describe_published(questionnaire: Questionnaire) -> dict[str, Any]:
+    """Return its versions and, while it is open, the questions of the one in force."""
+    versions = queries.versions_of(questionnaire)
+    last = next((one for one in versions if one.is_published), None)
+    return {"versions": versions, "live": queries.questions_of(last) if last and questionnaire.is_open else []}
 
 
 def _describe_draft(version: Version) -> dict[str, Any]:
