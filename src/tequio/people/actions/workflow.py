@@ -69,6 +69,10 @@ class Workflow(Generic[T]):
         """Return what its events hold besides `text` and `why`. Each takes its own fields, and calls a function."""
         return {"kind": item.urn_kind}
 
+    def is_out(self, item: T) -> bool:
+        """Tell whether publishing it would change nothing."""
+        return item.is_public
+
     def check_ready(self, item: T, at: datetime) -> None:
         """Raise Refused while it cannot go out. Its page says so instead of offering the button."""
 
@@ -216,13 +220,26 @@ class Workflow(Generic[T]):
             raise refuse_deletion(held) from held
 
     @transaction.atomic
-    def publish(self, *, item: T, revision: int | None = None, actor: Actor, at: datetime) -> T:
-        """Let everybody read a draft. Raises Refused while it is not ready, or if it changed since `revision`."""
+    def publish(
+        self,
+        *,
+        item: T,
+        values: Mapping[str, Any] | None = None,
+        revision: int | None = None,
+        actor: Actor,
+        at: datetime,
+    ) -> T:
+        """Let everybody read a draft; `values` are only said now, such as who approved it.
+
+        Raises Refused while it is not ready, or if it changed since `revision`.
+        """
         item = self.lock(item)
         require(self.can_request(actor, item, "publish"))
-        if item.is_public:
+        if self.is_out(item):
             return item
         item.check_revision(revision)
+        if values:
+            self.fill(item, values, at)
         return self._release(item, "publish", actor, at)
 
     @transaction.atomic
