@@ -49,6 +49,10 @@ def test_an_honest_site_is_not_accused(world: SimpleNamespace, has_looked: bool)
         amend(world, "drop", leaf)
     amend(world, "add", world.silent, steps=[NEW], reference="Sesión 4")
     amend(world, "split", world.under_way, steps=[{"title": "Norte"}, {"title": "Sur"}])
+    parts = [{"title": "Antes"}, {"title": "Después"}]
+    moved = worlds.milestone(world.lab, "Informe")
+    actions.move_milestone(milestone=moved, start=None, end=date(2029, 1, 1), reason="Más tiempo.", **by)
+    assert amend(world, "split", moved, steps=parts).changes["was_due"]
     weights = {one.urn: None for one in world.sheet.milestones.all()}
     amend(world, "reweigh", weights=weights | {one.urn: 100 - one.weight * 2 for one in world.sheet.key_actions.all()})
     assert not (has_looked and accuse(world))
@@ -90,6 +94,24 @@ def call_it_done(world: SimpleNamespace, patch: Any) -> None:
     amend(world, "drop", worlds.milestone(world.lab, "Directorio"))
 
 
+def give_time_in_silence(world: SimpleNamespace, patch: Any) -> None:
+    patch.setattr(_amending, "_note_extension", lambda *_args: {})
+    amend(world, "add", world.silent, steps=[NEW | {"end": date(2030, 1, 1)}])
+
+
+def name_another_first_end(world: SimpleNamespace, patch: Any) -> None:
+    patch.setattr(_amending, "_note_extension", lambda *_args: {"was_due": "2029-12-31"})
+    amend(world, "add", world.silent, steps=[NEW | {"end": date(2030, 1, 1)}])
+
+
+def give_time_while_withdrawn(world: SimpleNamespace, patch: Any) -> None:
+    by = {"commitment": world.lab, "reason": "Un momento.", "actor": world.coordination, "at": MONDAY}
+    patch.setattr(_amending, "_note_extension", lambda *_args: {})
+    actions.withdraw_commitment(**by)
+    actions.save_milestone(values=NEW | {"end": date(2030, 1, 1)}, revision=None, **by)
+    actions.publish_commitment(**by)
+
+
 def keep_it_out_of_the_headline(world: SimpleNamespace, patch: Any) -> None:
     amend(world, "drop", world.silent)
     patch.setattr(Verdict, "caveat", queries.Caveat())
@@ -104,6 +126,9 @@ def keep_it_out_of_the_headline(world: SimpleNamespace, patch: Any) -> None:
         (sign_as_correction, {("shape", "is_owed")}),
         (do_more_than_it_says, {("shape", "weight")}),
         (call_it_done, {("shape", "was_late"), ("shape", "was_pending")}),
+        (give_time_in_silence, {("shape", "was_due")}),
+        (name_another_first_end, {("shape", "was_due")}),
+        (give_time_while_withdrawn, {("shape", "was_due")}),
         (keep_it_out_of_the_headline, {("page-says", "caveat")}),
     ],
 )

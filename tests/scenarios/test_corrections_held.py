@@ -192,6 +192,14 @@ def test_accepts_a_review_that_was_shortened_from_its_page(look: Callable[[], st
     assert url not in shown
     assert not look()
 
+    who = {"review": review, "actor": world.coordination, "at": at}
+    plans.extend_review(closes_on=review.closes_on, reason="Lo pidieron.", **who)
+    review = plans.shorten_review(closes_on=earliest, reason="Ya nadie lo pide.", **who)
+    assert not look()
+    first, second = review.shortenings
+    type(review).objects.update(shortenings=[first | {"reason": "Otra."}, second])
+    assert "shortenings.0.reason" in look()
+
 
 def test_accepts_undone_reviews_and_a_corrected_format(look: Callable[[], str], at: datetime) -> None:
     world = followed.nuevo_leon(at)
@@ -219,6 +227,13 @@ def test_accepts_undone_reviews_and_a_corrected_format(look: Callable[[], str], 
     followed.give_back(leaf.evidence.earliest("pk"), world.coordination, at)
     formats.review_indicator(piece=proof, decision="accepted", **by)
     assert not look()
+
+    filled.refresh_from_db()
+    type(filled).objects.update(corrections=[one | {"reason": "Otra."} for one in filled.corrections])
+    high.reviews.filter(decision="undone").update(reason="Otra.")
+    back.reviews.filter(decision="undone").delete()
+    found = look()
+    assert all(one in found for one in ("corrections.0.reason", "corrections.1.reason", high.urn, back.urn))
 
 
 def test_accepts_a_corrected_note_on_an_agreement_but_not_a_hidden_reason(look: Any, at: datetime) -> None:

@@ -115,7 +115,8 @@ class Shown:
 
     `where` is a list below `/api/v1/`; NOWHERE: the fact only tells whether something is public. `key` names the object
     by its own fields; a list of names is several objects. A field may be a path: `reply.text`, `answers.0.text`,
-    `points.number={point}.ruling` (that of the list whose number is the fact's `point`), `points.#` (how many).
+    `points.number={point}.ruling` (that of the list whose number is the fact's `point`), `points.#` (how many),
+    `corrections.last.reason` (of the row that the fact adds, as its `corrections.#` counts them).
     """
 
     where: str

@@ -131,6 +131,9 @@ class ReviewOut(Schema):
     opens_on: date = Field(description="First day")
     closes_on: date = Field(description="Last day in time")
     reason: str = Field(description="Why it was prolonged; empty if it was not")
+    shortenings: list[dict[str, str]] = Field(
+        description="Each time that its last day was brought forward, oldest first: `before`, `after` and `reason`"
+    )
     sha256: str = Field(description="Fingerprint of the text, which the record cites")
 
 
@@ -306,7 +309,7 @@ def _describe_reviews(request: HttpRequest, rows: Sequence[PublicReview]) -> lis
             entry=told.get(one.thing.urn),
             number=one.publication.number,
             sha256=one.publication.sha256,
-            **{name: getattr(one, name) for name in ("opens_on", "closes_on", "reason")},
+            **{name: getattr(one, name) for name in ("opens_on", "closes_on", "reason", "shortenings")},
         )
         for one in rows
     ]

@@ -1,16 +1,17 @@
 """Whether the milestones and weights of a commitment are those that it was published with, as its amendments left them.
 
 The rest of the monitor holds a site against its newest text. This holds that text against the log: a site may sign a
-"correction" that drops a milestone, or an amendment that does more than it says.
+"correction" that drops a milestone, or an amendment that does more than it says, or gives more time in silence.
 """
 
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping
 from datetime import date, timedelta
+from functools import partial
 from hashlib import sha256
-from itertools import count, takewhile
+from itertools import chain, count, takewhile
 from typing import Any
 
 from tequio.kit.month import Precision, last_day
@@ -23,6 +24,7 @@ from tequio.tlog.remote import Unreachable
 
 LIST = "commitment-amendments"
 _FROZEN = ("weight", "target", "key_action")
+_END = ("end", "precision")
 _Text = Mapping[str, Any]
 # Which field of which thing differs, what follows from the record, and what the text says.
 Flaw = tuple[str, str, Any, Any]
@@ -31,34 +33,42 @@ Flaw = tuple[str, str, Any, Any]
 def compare_shape(site: Site, fold: Fold, thing: Thing, text: _Text) -> list[tuple[str, str, str]]:
     """Return the field, what follows from the record and what the newest text says, wherever they part.
 
-    Raises Unreachable where the text that was published first cannot be read.
+    Raises Unreachable where an earlier text cannot be read.
     """
+    if thing.place != "commitments":
+        return []
     try:
-        first = _read_first(site, fold, thing) if thing.place == "commitments" else None
-        if first is None:
+        has_changed = thing.since > thing.index or text.get("amendments") or _list_stated(fold, thing)
+        number = _find_first(fold, thing) if has_changed else None
+        if number is None:
             return []
+        read = partial(_read_version, site, fold, thing)
+        first = read(number)
         rows = (*first["key_actions"], *first["milestones"], *text["key_actions"], *text["milestones"])
         names = {one["id"]: f"milestones.{one['title'].replace('.', '')}." for one in (*rows, *text.get("dropped", ()))}
-        flaws = _find_flaws(fold, thing, first, text)
+        flaws = chain(_find_flaws(fold, thing, first, text), _hold_extensions(fold, thing, read, number, text))
         return [(names.get(key, "") + name, value_text(was), value_text(now)) for key, name, was, now in flaws]
     except (FileNotFoundError, LookupError, TypeError, ValueError, AttributeError) as error:  # anything may be signed
         raise Unreachable(Phrase(_("its milestones cannot be held against those that were published"))) from error
 
 
-def _read_first(site: Site, fold: Fold, thing: Thing) -> _Text | None:
-    """Return what is needed of the text with which a commitment was last published, if this log did; read once."""
+def _find_first(fold: Fold, thing: Thing) -> int | None:
+    """Return the number of the text with which a commitment was last published, if this log did."""
     versions = takewhile(bool, (fold.thing("versions", f"{thing.key} {number}") for number in count(1)))
-    version = next((one for one in versions if one and one.index == thing.index), None)
-    cited = fold.plain_word(version.key, "sha256") if version else None
-    if cited is None or not (thing.since > thing.index or _list_stated(fold, thing)):
-        return None
-    if not fold.recall(name := f"shape {cited.value}"):
-        data = site.get(f"{site.url}/textos/{cited.value}.json")
-        if sha256(data).hexdigest() != cited.value:
-            raise ValueError(cited.value)
-        text, kept = json.loads(data), ("id", "title", "end", "precision", *_FROZEN)
+    return next((number for number, one in enumerate(versions, start=1) if one and one.index == thing.index), None)
+
+
+def _read_version(site: Site, fold: Fold, thing: Thing, number: int) -> _Text:
+    """Return what is needed of a numbered text of a commitment; read once."""
+    cited = {one.field: one.value for one in fold.words("versions", f"{thing.key} {number}")}["sha256"]
+    if not fold.recall(name := f"version {cited}"):
+        data = site.get(f"{site.url}/textos/{cited}.json")
+        if sha256(data).hexdigest() != cited:
+            raise ValueError(cited)
+        text, kept = json.loads(data), ("id", "title", *_END, *_FROZEN)
         rows = {of: [{key: one.get(key) for key in kept} for one in text[of]] for of in ("key_actions", "milestones")}
-        fold.keep(name, json.dumps(rows | {"amendments": text.get("amendments", [])}))
+        own = {key: text.get(key, []) for key in ("dropped", "amendments")} | {key: text[key] for key in _END}
+        fold.keep(name, json.dumps(rows | own))
     return dict(json.loads(fold.recall(name)))
 
 
@@ -115,6 +125,34 @@ def _hold_standing(fold: Fold, amendment: _Text, index: int, ends: Mapping[str, 
             yield key, "was_late", True, False
 
 
+def _hold_extensions(fold: Fold, thing: Thing, read: Callable[[int], _Text], first: int, text: _Text) -> Iterator[Flaw]:
+    """Yield each amendment that tells otherwise than its text and the one before whether the whole now ends later."""
+    for one in () if fold.is_sequel else text.get("amendments", ()):
+        if stated := _find_word(fold, one["id"], "version"):
+            number, index = stated.value, stated.index
+        elif first > 1 and one in read(first)["amendments"] and one not in read(first - 1)["amendments"]:
+            number, index = first, thing.index  # made while it was withdrawn
+        else:
+            continue
+        before, after = read(number - 1), read(number)
+        moves = {key: fold.words("moves", f"{key} 1") for key in _read_ends(after)}
+        agreed = {
+            key: word.value
+            for key, words in moves.items()
+            for word in words
+            if word.field == "was_ends_on" and word.index < index
+        }
+        was, now = _find_end(before, agreed), _find_end(after, agreed)
+        if (due := was if was and was < now else None) != one.get("was_due"):
+            yield "", "was_due", due, one.get("was_due")
+
+
+def _find_end(text: _Text, agreed: Mapping[str, str | None]) -> str:
+    """Return the last day of a commitment or of any of its milestones, as agreed before these were moved."""
+    ends = (agreed.get(key) or end for key, end in _read_ends(text).items())
+    return max(end or "" for end in (_read_last_day(text), *ends))
+
+
 def _is_reported(fold: Fold, key: str) -> bool:
     since = fold.plain_word(key, "since")
     return bool(since and since.value)
@@ -129,8 +167,10 @@ def _read_ends(text: _Text) -> dict[str, str | None]:
     above = {one["id"]: one for one in text["key_actions"]}
     found = {one["id"]: one["ends_on"] for one in text.get("dropped", ())}
     for one in text["milestones"]:
-        dated = one if one["end"] else above.get(one["key_action"], one)
-        end = dated["end"] and date.fromisoformat(dated["end"])
-        is_month = end and dated["precision"] == Precision.MONTH
-        found[one["id"]] = last_day(end.year, end.month).isoformat() if is_month else dated["end"]
+        found[one["id"]] = _read_last_day(one if one["end"] else above.get(one["key_action"], one))
     return found
+
+
+def _read_last_day(dated: _Text) -> str | None:
+    end = date.fromisoformat(dated["end"]) if dated["end"] else None
+    return last_day(end.year, end.month).isoformat() if end and dated["precision"] == Precision.MONTH else dated["end"]

@@ -316,6 +316,9 @@ class Fold:
             value = self._add_to_word(place, key, name, value)
         elif isinstance(value, First):
             value = self._keep_first_word(place, key, name, value)
+        if ".last." in name:  # rows are not counted where an earlier log may have begun them
+            (count,) = self._base.execute(statements.VALUE, [place, key, f"{name.split('.')[0]}.#"]).fetchone()
+            name, value = (name.replace(".last.", f".{int(count) - 1}."), value) if count else (name, UNCHANGED)
         if value is not UNCHANGED:
             self._keep_word(place, key, name, value, index, way)
 

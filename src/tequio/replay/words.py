@@ -117,6 +117,7 @@ _LISTS = {
     "reviews": (_("public reviews"), _("public review of “%(name)s”")),
     "sessions": (_("sessions"), _("session “%(name)s”")),
     "strategies": (_("strategies of repositories"), _("strategy “%(name)s”")),
+    "undone-reviews": (_("undone reviews of evidence"), _("undone review of evidence of “%(name)s”")),
     "versions": (_("published versions"), _("published version of “%(name)s”")),
     "wants": (_("requests for data"), _("request for data “%(name)s”")),
 }
@@ -133,6 +134,9 @@ _FIELDS = {
     "amendments": _("amendments"),
     "caveat": _("what its headline says of amendments"),
     "is_owed": _("whether it is owed"),
+    "corrections": _("corrections"),
+    "shortenings": _("times that it was shortened"),
+    "was_due": _("last day before an amendment gave it more time"),
     "was_late": _("whether it was overdue when it was amended"),
     "was_pending": _("whether it was pending when it was dropped"),
     "answer_by": _("last day to answer"),

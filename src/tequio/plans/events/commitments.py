@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import NOWHERE, SUBJECT, UNCHANGED, UNSAID, Body, Shown, Sources, actor, at, tenant
+from tequio.kit.shown import NOWHERE, SUBJECT, UNCHANGED, UNSAID, Body, Plus, Shown, Sources, actor, at, tenant
 from tequio.kit.topic import Topic
 from tequio.plans import words
 
@@ -228,7 +228,19 @@ class ReviewShortened(Fact):
     name = "plans.review-shortened"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s shortened the public review: until %(closes_on)s, not %(closed_on)s (version %(number)s).")
-    shown = (Shown("reviews", key=_REVIEW, says={"closes_on": "closes_on"}),)
+    shown = (
+        Shown(
+            "reviews",
+            key=_REVIEW,
+            says={
+                "closes_on": "closes_on",
+                "shortenings.#": Plus(1),
+                "shortenings.last.before": "closed_on",
+                "shortenings.last.after": "closes_on",
+            },
+            cites={"shortenings.last.reason": "why"},
+        ),
+    )
 
     number: int
     closed_on: date

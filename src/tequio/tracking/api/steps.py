@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from datetime import date, datetime
 from decimal import Decimal
+from itertools import pairwise
 from typing import Any
 
 from django.db.models import QuerySet
@@ -12,13 +13,14 @@ from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from ninja import Field, P, PathEx, Query, Router, Schema
 
-from tequio.evidence.vocab import EvidenceKind
+from tequio.evidence.vocab import UNDONE, EvidenceKind
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
 from tequio.plans.models import Milestone
+from tequio.plans.queries import milestones_visible_to
 from tequio.record import queries as record
 from tequio.tracking import queries
-from tequio.tracking.models import Evidence, StatusChange
+from tequio.tracking.models import Evidence, Review, StatusChange
 from tequio.tracking.queries.rows import read_leaves
 from tequio.tracking.vocab import API_STANDING_WORDS, Status
 from tequio.web.api import (
@@ -119,6 +121,20 @@ class ChangeOut(Schema):
     institution: str = Field(description="Its institution (urn)")
 
 
+class UndoneReviewOut(Schema):
+    """A review of evidence that was taken back. It is never edited."""
+
+    id: str = Field(description="Place in the list: what `after` takes")
+    milestone: str = Field(description="What the evidence is to prove (urn)")
+    evidence: str = Field(description="The piece (urn); /evidence lists it only while it is accepted")
+    url: str = Field(description="Its page for people")
+    entry: Newest | None = Field(description="The newest entry of the record about the commitment")
+    at: datetime = Field(description="When it was taken back (UTC)")
+    was: str = Field(description="What had been decided: accepted or returned")
+    reason: str = Field(description="Why it was taken back")
+    office: str = Field(description="Office that took it back (urn)")
+
+
 class Below(Paging):
     """Of what."""
 
@@ -141,10 +157,10 @@ class Pieces(Below):
 
 
 class Changes(Below):
-    """Which changes."""
+    """Which rows of a history."""
 
     milestone: str = Field("", pattern=ONE_ID, description="Only of the milestone of this id")
-    after: str = Field("", pattern=r"^[0-9]{0,18}$", description="Go on after the change of this id")
+    after: str = Field("", pattern=r"^[0-9]{0,18}$", description="Go on after the row of this id")
 
 
 @router.get("/milestones", response=Listed[MilestoneOut], summary="Milestones", url_name="milestones")
@@ -184,6 +200,16 @@ def changes(request: HttpRequest, response: HttpResponse, asked: Query[Changes])
     found = _narrow_to_parent(queries.recent_changes(), asked, "milestone__")
     found = filter_rows(found, asked, milestone="milestone__public_id")
     return page_by_number(request, response, found, asked, lambda rows: _describe_changes(request, rows))
+
+
+@router.get("/undone-reviews", response=Listed[UndoneReviewOut], summary="Undone reviews", url_name="undone_reviews")
+def undone_reviews(request: HttpRequest, response: HttpResponse, asked: Query[Changes]) -> Any:
+    """List the reviews of evidence that were taken back, the oldest first, each with its reason."""
+    leaves = _narrow_to_parent(milestones_visible_to(SYSTEM, with_dropped=True), asked, "")
+    leaves = filter_rows(leaves, asked, milestone="public_id").order_by().values("pk")
+    found = Review.objects.filter(decision=UNDONE, evidence__milestone__in=leaves).prefetch_related("evidence__reviews")
+    found = found.select_related("office", "evidence__milestone__commitment__plan__jurisdiction")
+    return page_by_number(request, response, found, asked, lambda rows: _describe_undone(request, rows))
 
 
 def _public_pieces() -> QuerySet[Evidence]:
@@ -279,6 +305,25 @@ def _review_fields(one: Evidence) -> dict[str, Any]:
     """Say who reviewed a piece last, and when."""
     review = next(iter(one.reviews.all()), None)
     return {"reviewed_at": review and review.at, "reviewer": review and review.office.urn}
+
+
+def _describe_undone(request: HttpRequest, rows: Sequence[Review]) -> list[UndoneReviewOut]:
+    told = newest_by_subject(request, record.newest_of(one.evidence.milestone.commitment.urn for one in rows))
+    was = {new.pk: old.decision for one in rows for new, old in pairwise(one.evidence.reviews.all())}
+    return [
+        UndoneReviewOut(
+            id=str(one.pk),
+            milestone=one.evidence.milestone.urn,
+            evidence=one.evidence.urn,
+            url=request.build_absolute_uri(one.evidence.get_absolute_url()),
+            entry=told.get(one.evidence.milestone.commitment.urn),
+            at=one.at,
+            was=was.get(one.pk, ""),
+            reason=one.reason,
+            office=one.office.urn,
+        )
+        for one in rows
+    ]
 
 
 def _describe_changes(request: HttpRequest, rows: Sequence[StatusChange]) -> list[ChangeOut]:

@@ -347,6 +347,14 @@ class ReviewUndone(Fact):
     shown = (
         Shown("evidence", key=_PIECE, is_listed=False, says=dict.fromkeys(_REVIEWED, UNSAID)),
         Shown(
+            "undone-reviews",
+            key={"evidence": "piece", "at": at},
+            is_each=True,
+            is_listed=True,
+            says={"milestone": "milestone", "was": "was", "office": actor},
+            cites={"reason": "why"},
+        ),
+        Shown(
             "milestones",
             key=_LEAF,
             says={

@@ -67,6 +67,10 @@ class AnsweredFormatOut(Thing):
     submitted_at: datetime | None = Field(description="When it was sent (UTC)")
     sha256: str = Field(description="Fingerprint of the answers, which the record cites")
     document: dict[str, Any] = Field(description="The answers, as its page shows them; canonical, they have that hash")
+    corrections: list[dict[str, str]] = Field(
+        description="Each correction, oldest first: its day `on`, its `reason`, and what `was` there since the day "
+        "`first`: the answers of a `response` (sent), or the review of evidence of an `indicator` (accepted, returned)"
+    )
 
 
 class IndicatorEvidenceOut(Thing):
@@ -210,6 +214,7 @@ def _describe_answered_formats(request: HttpRequest, rows: Sequence[FilledFormat
             submitted_at=one.response.submitted_at,
             sha256=one.response.sha256,
             document=sent[one.response_id],
+            corrections=one.corrections,
         )
         for one in rows
     ]

@@ -12,7 +12,9 @@ from tequio.evidence.vocab import EvidenceKind, ReviewDecision
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import (
     SUBJECT,
+    Plus,
     Shown,
+    Source,
     Sources,
     actor,
     at,
@@ -93,6 +95,17 @@ class FormatApproved(Fact):
     session: str
 
 
+def _show_correction(was: Source, **more: Source) -> Shown:
+    """Say where a filled format lists what was corrected in it, and why."""
+    told = {f"corrections.last.{name}": source for name, source in {"was": was, **more}.items()}
+    return Shown(
+        "filled-formats",
+        key={"urn": "filled"},
+        says={"corrections.#": Plus(1), **told},
+        cites={"corrections.last.reason": "why"},
+    )
+
+
 class FormatAsked(Fact):
     """Each axis was asked to fill the format for a period."""
 
@@ -134,7 +147,7 @@ class FormatCorrected(FormatFilled):
     name = "tracking.format-corrected"
     topic = Topic.PROGRESS
     sentence = _("%(actor)s corrected the indicator format of the axis.")
-    shown = FormatFilled.shown
+    shown = (*FormatFilled.shown, _show_correction(just("sent")))
 
     was: str
     why: str
@@ -200,7 +213,7 @@ class FormatReviewUndone(Fact):
     name = "tracking.format-review-undone"
     topic = Topic.EVIDENCE
     sentence = _("%(actor)s undid the review of evidence of an indicator.")
-    shown = (Shown("indicator-evidence", key=_PIECE, is_listed=False),)
+    shown = (Shown("indicator-evidence", key=_PIECE, is_listed=False), _show_correction("was", indicator="indicator"))
 
     filled: str
     indicator: str
