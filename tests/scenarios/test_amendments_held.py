@@ -12,7 +12,7 @@ import pytest
 
 from tequio.contributions.tests import worlds as talk
 from tequio.plans import actions, queries
-from tequio.plans.actions import _amending, _publication
+from tequio.plans.actions import _amendment_effects, _publication
 from tequio.plans.models import Amendment, FormRules, Milestone
 from tequio.record import keeper
 from tequio.tracking.queries import Verdict
@@ -85,28 +85,28 @@ def do_more_than_it_says(world: SimpleNamespace, patch: Any) -> None:
         Milestone.objects.filter(pk=world.finished.pk).update(weight=Decimal(90))
         return _publication.publish_text(*args, **more)
 
-    patch.setattr(_amending, "publish_text", publish_more)
+    patch.setattr(_amendment_effects, "publish_text", publish_more)
     amend(world, "drop", world.silent)
 
 
 def call_it_done(world: SimpleNamespace, patch: Any) -> None:
-    patch.setattr(_amending, "find_open_steps", lambda *_args: queries.OpenSteps())
+    patch.setattr(_amendment_effects, "find_open_steps", lambda *_args: queries.OpenSteps())
     amend(world, "drop", worlds.milestone(world.lab, "Directorio"))
 
 
 def give_time_in_silence(world: SimpleNamespace, patch: Any) -> None:
-    patch.setattr(_amending, "_note_extension", lambda *_args: {})
+    patch.setattr(_amendment_effects, "_note_extension", lambda *_args: {})
     amend(world, "add", world.silent, steps=[NEW | {"end": date(2030, 1, 1)}])
 
 
 def name_another_first_end(world: SimpleNamespace, patch: Any) -> None:
-    patch.setattr(_amending, "_note_extension", lambda *_args: {"was_due": "2029-12-31"})
+    patch.setattr(_amendment_effects, "_note_extension", lambda *_args: {"was_due": "2029-12-31"})
     amend(world, "add", world.silent, steps=[NEW | {"end": date(2030, 1, 1)}])
 
 
 def give_time_while_withdrawn(world: SimpleNamespace, patch: Any) -> None:
     by = {"commitment": world.lab, "reason": "Un momento.", "actor": world.coordination, "at": MONDAY}
-    patch.setattr(_amending, "_note_extension", lambda *_args: {})
+    patch.setattr(_amendment_effects, "_note_extension", lambda *_args: {})
     actions.withdraw_commitment(**by)
     actions.save_milestone(values=NEW | {"end": date(2030, 1, 1)}, revision=None, **by)
     actions.publish_commitment(**by)

@@ -22,7 +22,7 @@ from tequio.kit.text import length, tidy
 from tequio.kit.when import When
 from tequio.people.queries import Officer
 from tequio.plans import checks, events, policies, queries
-from tequio.plans.actions._amending import apply_amendment, describe_asked, name_amendment, publish_amendment
+from tequio.plans.actions._amendment_effects import apply_amendment, describe_asked, name_amendment, publish_amendment
 from tequio.plans.actions._publication import lock_commitment
 from tequio.plans.models import Amendment, Commitment, Milestone
 from tequio.plans.queries.moves import LONGEST_REFERENCE

@@ -17,7 +17,7 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.people.models import Institution
 from tequio.plans import checks, events, policies, queries, sections
-from tequio.plans.actions._amending import note_republication, record_edit
+from tequio.plans.actions._amendment_effects import note_republication, record_edit
 from tequio.plans.actions._publication import lock_commitment, publish_text
 from tequio.plans.actions._reviewing import close_reviews
 from tequio.plans.actions._single_step import sync_single_steps

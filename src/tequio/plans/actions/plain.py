@@ -13,7 +13,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Institution
 from tequio.plans import checks, difference, document, policies, sections
-from tequio.plans.actions._amending import record_edit
+from tequio.plans.actions._amendment_effects import record_edit
 from tequio.plans.actions._publication import lock_commitment
 from tequio.plans.actions.commitments import apply_columns, draft_commitment, replace_list
 from tequio.plans.actions.tree import Rows, remove_milestone, write_milestone

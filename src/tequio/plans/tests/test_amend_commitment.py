@@ -15,7 +15,7 @@ from tequio.kit import approval
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied, Refused
 from tequio.plans import actions, policies, queries
-from tequio.plans.actions._amending import _fit_weights
+from tequio.plans.actions._amendment_effects import _fit_weights
 from tequio.plans.models import Commitment, FormRules, Milestone, Party, Publication
 from tequio.plans.tests import worlds
 from tequio.record.queries import entries_of
