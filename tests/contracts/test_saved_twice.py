@@ -25,6 +25,7 @@ EXCUSED = {
     "record.policy-changed": "no action of a room states it, and the same witness is refused",
     "formalities.sheet-corrected": "it unticks a line, and the same line is refused: test_sheet_corrections.py",
     "forum.roll-corrected": "it strikes or adds a note, and the same note is refused: test_roll_correction.py",
+    "forum.vote-corrected": "the same count is refused: test_roll_correction.py",
     "questionnaires.response-corrected": "the same answers are refused: questionnaires/tests/test_corrections.py",
     "tracking.format-corrected": "the same answers are refused: test_undo_review.py",
 }

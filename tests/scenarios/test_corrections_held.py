@@ -95,6 +95,22 @@ def test_accepts_a_recount_and_not_the_figures_that_it_replaced(look: Callable[[
     assert "roll_correction" in look()
 
 
+def test_accepts_corrected_counts_and_not_that_one_is_hidden(look: Callable[[], str], at: datetime) -> None:
+    board = worlds.secretariat(worlds.nuevo_leon(at), at)
+    session = opened(board, at, present=6)
+    stands, falls = (agreed(board, session, at).vote for _twice in range(2))
+    assert look() == ""
+    for vote, against in ((stands, 1), (falls, 4)):
+        ballots = vote.ballots | dict.fromkeys(list(vote.ballots)[:against], "no")
+        actions.correct_vote(vote=vote, ballots=ballots, reason="Conté mal.", **noting(board, session, at))
+    assert look() == ""
+
+    Vote.objects.filter(pk=stands.pk).update(method="unanimity")
+    assert stands.urn in look()
+    session.log.filter(kind="retally").delete()
+    assert "vote_correction" in look()
+
+
 def test_accepts_a_corrected_sheet_and_what_followed_and_not_one_that_hides_it(look: Any, at: datetime) -> None:
     world = worlds.nuevo_leon(at)
     board, by = worlds.secretariat(world, at), {"actor": world.coordination, "at": at}

@@ -17,11 +17,11 @@ from django.views.decorators.http import require_safe
 
 from tequio.forum.console import forms, queries
 from tequio.forum.console.answering import noting, pulse, showing
-from tequio.forum.console.forms.roll import RollForm
+from tequio.forum.console.forms.roll import GuestDetailsForm, RollForm, TallyForm
 from tequio.forum.console.queries import offering
 from tequio.forum.floor import actions
-from tequio.forum.floor.policies import can_correct_roll, can_run_session
-from tequio.forum.floor.queries import standing_agreements
+from tequio.forum.floor.policies import can_correct_notes, can_correct_roll, can_run_session, is_correctable
+from tequio.forum.floor.queries import standing_agreements, standing_votes
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.queries import find_session
 from tequio.forum.sessions.vocab import SessionState
@@ -70,6 +70,7 @@ def _show_console(request: Any, board: queries.Board, form: forms.NoteForm | Non
     spare = queries.Person("spare", "", "{who}", {})
     said = showing.describe_page(board) | {"tools": tools, "count": offer("count"), "told": told, "spare": spare}
     said["second_call"] = showing.address_second_call(board.session)
+    said["may_correct"] = not board.session.sealed_at
     said["early_until"] = _find_day_ahead(board.session)
     return page(request, "forum/console/console.html", form=form, new_key=make_key, now=now(), **said)
 
@@ -115,6 +116,46 @@ def correct_roll(request: Any, public_id: str) -> HttpResponse:
         template="forum/console/recount.html",
         back=Link(_("Run the session"), session.address("console")),
         done=_("The roll call is corrected. What changed stands below, among the notes."),
+    )
+
+
+@login_required
+def correct_vote(request: Any, public_id: str, vote: str) -> HttpResponse:
+    """Ask how a vote really went, say what that changes, and correct it once that is confirmed."""
+    session = find_session(request, public_id)
+    require(can_correct_notes(request.actor, session))
+    back = Link(_("Run the session"), session.address("console"))
+    if request.method == "POST" and session.log.filter(key=request.POST.get("key", "").replace("\x00", "")).exists():
+        return redirect(back.url)  # a second click, which may find the vote annulled
+    found = get_object_or_404(standing_votes().select_related("item"), session=session, public_id=vote)
+    require(is_correctable(found))
+    lede = _("Say how the vote on «%(question)s» really went. Before anything is saved, you see what it changes.")
+    return answer_form(
+        request,
+        TallyForm(queries.read_board(session), found, posted(request)),
+        partial(actions.correct_vote, vote=found, session=session),
+        title=_("Correct the count"),
+        lede=lede % {"question": offering.shorten_words(found)},
+        template="forum/console/recount.html",
+        back=back,
+        done=_("The count is corrected. What changed stands below, among the notes."),
+    )
+
+
+@login_required
+def correct_guest(request: Any, public_id: str, key: str) -> HttpResponse:
+    """Correct the post, name or institution of a guest, until the act is frozen."""
+    session = find_session(request, public_id)
+    require(can_correct_notes(request.actor, session))
+    guest = get_object_or_404(session.attendees, holder=None, key=key)
+    return answer_form(
+        request,
+        GuestDetailsForm(posted(request), initial={name: getattr(guest, name) for name in GuestDetailsForm.TOLD}),
+        partial(actions.correct_guest, attendee=guest, session=session),
+        title=_("Correct their details"),
+        lede=_("The notes of the session will say what you corrected, and why."),
+        back=Link(_("Run the session"), session.address("console")),
+        done=_("It is noted."),
     )
 
 

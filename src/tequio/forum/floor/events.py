@@ -139,8 +139,24 @@ class RollCorrected(Fact):
     why: str
 
 
+class VoteCorrected(Fact):
+    """A vote was miscounted. A fact follows that gives its figures or, if they turn it, strikes it out."""
+
+    name = "forum.vote-corrected"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s corrected the count of a vote.")
+    shown = (
+        Shown("sessions", cites={"vote_correction": "why"}),
+        Shown("votes", key={"urn": "vote"}, says={"method": "method"}),
+    )
+
+    vote: str
+    method: str
+    why: str
+
+
 class VoteRecounted(Fact):
-    """A vote has other figures after a correction of the roll, and the same result."""
+    """A vote has other figures after a correction of the roll or of its count, and the same result."""
 
     name = "forum.vote-recounted"
     topic = Topic.PARTICIPATION

@@ -64,6 +64,7 @@ class Vote(models.Model):
     ballots = models.JSONField(default=dict, blank=True)
     frozen = models.JSONField(default=dict, blank=True)
     closed_at = models.DateTimeField(null=True, blank=True)
+    is_recounted = models.BooleanField(default=False)
     is_struck = models.BooleanField(default=False)
 
     class Meta:
@@ -83,6 +84,11 @@ class Vote(models.Model):
     @property
     def is_approved(self) -> bool:
         return self.result == VoteResult.APPROVED and not self.is_struck
+
+    @property
+    def is_named(self) -> bool:
+        """Whether it is known what each seat said."""
+        return self.method in (VoteMethod.UNANIMITY, VoteMethod.ROLL_CALL)
 
     @property
     def is_unanimous(self) -> bool:
@@ -199,7 +205,7 @@ class Step(models.Model):
     is_struck = models.BooleanField(default=False)
     # Of an arrival or a departure that a correction of the roll added: the number of the step before which it counts.
     before = models.PositiveIntegerField(null=True, blank=True)
-    # Of that correction: the `fate` of each `step` that it changed, and of a count its figures `before` and `after`.
+    # Of a recount: the `fate` of each `step` that it changed, and of a count its figures `before` and `after`.
     changes = models.JSONField(default=list, blank=True)
 
     class Meta:

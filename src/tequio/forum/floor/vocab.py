@@ -26,6 +26,8 @@ class StepKind(models.TextChoices):
     SUCCESSION = "succession", _("A seat passes to a successor")
     CORRECTION = "correction", _("An agreement is corrected")
     RECOUNT = "recount", _("The roll call is corrected")
+    RETALLY = "retally", _("The count of a vote is corrected")
+    RENAMING = "renaming", _("A guest's details are corrected")
     STRIKE = "strike", _("A note is struck out")
     CLOSING = "closing", _("The session is closed")
 
@@ -64,7 +66,7 @@ class VoteResult(models.TextChoices):
 
 
 class Fate(models.TextChoices):
-    """What a correction of the roll does to a step. Only those of a vote are said in words."""
+    """What a correction of the roll, or of a count, does to a step. Only those of a vote are said in words."""
 
     STRUCK = "struck"
     ADDED = "added"
@@ -82,7 +84,9 @@ class AgreementKind(models.TextChoices):
     INFORMATIVE = "informative", pgettext_lazy("agreement", "Informative")
 
 
+# The corrections that count votes again: of the roll, and of one vote.
+RECOUNTS = (StepKind.RECOUNT, StepKind.RETALLY)
 # The steps that nobody did in the room: none is struck out, and a session may have ended before them.
-FIRM = (StepKind.STRIKE, StepKind.CORRECTION, StepKind.SUCCESSION, StepKind.RECOUNT)
+FIRM = (StepKind.STRIKE, StepKind.CORRECTION, StepKind.SUCCESSION, StepKind.RENAMING, *RECOUNTS)
 LONGEST_KEY = 64
 MOST_STEPS = 5000

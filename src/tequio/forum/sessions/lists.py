@@ -19,8 +19,14 @@ from tequio.web.ways import Link, Way
 
 
 def _list_sessions() -> QuerySet[Session]:
-    corrected = Session.objects.filter(pk=OuterRef("pk"), log__kind="recount").order_by("-log__number")
-    return queries.public_sessions().annotate(roll_correction=Subquery(corrected.values("log__text")[:1]))
+    return queries.public_sessions().annotate(
+        roll_correction=_find_why("recount"), vote_correction=_find_why("retally")
+    )
+
+
+def _find_why(kind: str) -> Subquery:
+    corrected = Session.objects.filter(pk=OuterRef("pk"), log__kind=kind).order_by("-log__number")
+    return Subquery(corrected.values("log__text")[:1])
 
 
 def _first_call_urn(session: Session) -> str | None:
@@ -62,6 +68,7 @@ SESSIONS = PublicList(
         Column("on_implementation", _("It deals with how the action plan is carried out"), bool, where=DATA),
         Column("short_notice", _("Why the notice is short"), where=DATA),
         Column("roll_correction", _("Why its roll call was last corrected"), str | None, where=API),
+        Column("vote_correction", _("Why the count of one of its votes was last corrected"), str | None, where=API),
         Column("state", _("State"), SessionState, cell=_mark_state),
         Column("url", _("Page"), Address, value=Session.get_absolute_url, where=FILES),
     ),

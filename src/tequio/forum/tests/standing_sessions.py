@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime, timedelta
 from types import SimpleNamespace
 
-from tequio.forum.floor.actions import declare_not_held
+from tequio.forum.floor.actions import declare_not_held, note_arrival
 from tequio.forum.sessions import actions
 from tequio.forum.tests import worlds_bodies, worlds_calling
 
@@ -16,6 +16,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.summoning = board = worlds_bodies.coalition(world, at, kind="working-group", name="Grupo que convoca")
     past = worlds_calling.drafted(board, at, starts_at=at - timedelta(hours=1))
     world.session_lacking = actions.retell_session(session=past, **by)
+    world.session_guest = note_arrival(capacity="guest", title="Jefatura de Archivo", session=past, **by).attendee
     declare_not_held(session=past, **by)
     actions.cancel_session(session=worlds_calling.convened(board, at), reason="Contingencia ambiental", **by)
     world.session_coming = session = worlds_calling.convened(board, at, mode="both", remote_url="https://v.example/1")

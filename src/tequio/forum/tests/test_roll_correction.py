@@ -1,4 +1,4 @@
-"""A wrong tick in the roll call, seen some votes later, is put right by one correction, which…"""
+"""A wrong tick in the roll call or a miscount, seen some votes later, is put right by one correction, which…"""
 
 from __future__ import annotations
 
@@ -241,3 +241,129 @@ def test_the_same_correction_is_not_made_twice(w):
     correct(w, wrong=[w.arrivals[-1]])
     with pytest.raises(Refused):
         correct(w, wrong=[w.arrivals[-1]])
+
+
+def recount(w, vote, ballots="", **said):
+    named = dict(zip(w.ids, map({"y": "yes", "n": "no", "a": "abstain"}.get, ballots), strict=False))
+    step = actions.correct_vote(vote=vote, ballots=named, **{"reason": "Conté mal."} | said, **w.by)
+    w.session.refresh_from_db()
+    return "\n".join(tell_changes(read_floor(w.session), step))
+
+
+@pytest.mark.postgres
+def test_a_miscount_is_corrected_without_touching_what_was_agreed_since(w):
+    first, later = agreed(w, w.session, AT), agreed(w, w.session, AT)
+    actions.close_session(**w.by)
+
+    told = recount(w, first.vote, "yyyyna")
+
+    saved(first.vote, yes=4, no=1, abstain=1, method="roll-call", is_approved=True, is_recounted=True)
+    assert read_floor(w.session).agreements == [first, later]
+    stated(w.session, "vote-recounted", yes=4, no=1)
+    for words in ("Its result stands.", "6 in favour, 0 against", "against (it was noted as: in favour)."):
+        assert words in told
+        assert words in read_act(w)
+    assert "Conté mal." in read_act(w)
+    assert len(recount(w, first.vote, "yyyyan").splitlines()) == 3  # the same totals, of other seats
+    correct(w, wrong=[w.arrivals[5]])
+    saved(first.vote, yes=4, no=0, abstain=1)
+
+
+def test_a_count_that_turns_a_vote_annuls_it_with_what_rests_on_it_and_no_more(w):
+    named = nominate(w, w.seats[8], AT)
+    seating = voted(w, w.session, AT, question="La suplente")
+    actions.accredit_substitute(holder=named, vote=seating, **w.by)
+    fallen = actions.take_agreement(values={"text": "Se acredita."}, vote=seating, **w.by).agreement
+    actions.note_arrival(holder=named, **w.by)
+    later, lost = agreed(w, w.session, AT), count(w, "Secreta", "secret", totals={"yes": 2, "no": 5})
+
+    assert "would be another" in recount(w, seating, "yynnnn")
+    saved(fallen, is_struck=True)
+    saved(named, since=None)
+    saved(later.vote, yes=6, is_struck=False)
+    assert "would be another" in recount(w, lost, totals={"yes": 3, "no": 3}, casting="yes")
+    assert (read_board(w.session).annulled, read_floor(w.session).agreements) == ([seating, lost], [later])
+    with refused("no longer in this session", None):
+        recount(w, seating, "yyyyyy")
+    actions.close_session(**w.by)
+    assert len(list_annulled(w.body, AT)) == 2
+
+
+def test_a_count_is_not_corrected_to_what_cannot_be_nor_after_the_act(w):
+    vote, summed = voted(w, w.session, AT), count(w, "A mano", "totals", totals={"yes": 6})
+    for which, said, words, field in (
+        (vote, {"ballots": "yyyyyy"}, "stands already", None),
+        (vote, {"ballots": "yyyn"}, "each member", "ballots"),
+        (vote, {"ballots": "yyynnn"}, "It is a tie", "casting"),
+        (vote, {"ballots": "yyyyyn", "reason": " "}, "cannot be empty", "reason"),
+        (summed, {"totals": {"yes": 7}}, "add up to 7", "totals"),
+    ):
+        with refused(words, field):
+            recount(w, which, **said)
+    with in_silence(), pytest.raises(Unseen):
+        recount(w, vote, "yyyyyn", seen="")
+    saved(vote, yes=6, method="unanimity")
+    worlds_acts.approve(w, w.session, AT)
+    recount(w, vote, "yyyyyn")
+    assert not find_approval(find_act(w.session)).is_given
+    worlds_acts.close(w, w.session, AT)
+    acts.freeze_act(**w.by)
+    with denied("addendum"):
+        recount(w, vote, "yyyynn")
+
+
+def open_link(client, w, words):
+    client.defaults["HTTP_ACCEPT_LANGUAGE"] = "es"
+    client.force_login(w.keeper.user)
+    console = html.fromstring(client.get(w.session.address("console")).text)
+    address = console.xpath(f"//a[contains(., '{words}')]/@href")[0]
+    return address, dict(html.fromstring(client.get(address).text).xpath("//main//form")[0].form_values())
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("against", "says"), [(1, "se mantiene"), (4, "se anula")])
+def test_a_count_takes_two_pages_forgives_a_second_click_and_is_told_in_public(w, client, against, says):
+    agreement = agreed(w, w.session, AT)
+    address, said = open_link(client, w, "Corregir el conteo")
+    said |= {f"seat-{one}": "no" for one in w.ids[:against]} | {"reason": "No vi las manos."}
+    asked = html.fromstring(client.post(address, said).text)
+    assert says in asked.text_content()
+    for _twice in range(2):
+        assert client.post(address, said | {"seen": asked.xpath("//button[@name='seen']/@value")[0]}).status_code == 302
+    client.logout()
+    public = client.get(w.session.address("live")).text
+    assert all(one in public for one in ("No vi las manos.", says, "6 a favor", "ve qué cambió"))
+    assert address not in public
+    assert ("en una corrección" in client.get(agreement.get_absolute_url()).text) == (against == 1)
+
+
+@pytest.mark.slow
+def test_totals_that_do_not_add_up_are_refused_with_what_was_typed(w, client):
+    vote = count(w, "A mano", "totals", totals={"yes": 6})
+    address, said = open_link(client, w, "Corregir el conteo")
+    answer = client.post(address, said | {"no": "1", "reason": "No vi una mano."})
+    assert (answer.status_code, "suman 7" in answer.text, "No vi una mano." in answer.text) == (422, True, True)
+    said |= {"yes": "5", "no": "1", "reason": "No vi una mano."}
+    client.post(address, said | {"seen": client.post(address, said).context["form"].digest})
+    saved(vote, yes=5, no=1)
+
+
+@pytest.mark.slow
+def test_the_post_of_a_guest_is_corrected_in_the_open_until_the_act(w, client):
+    guest = actions.note_arrival(capacity="guest", title="Jefa de Trasnporte", name="Ana Peres", **w.by).attendee
+    actions.keep_intervention(attendee=guest, text="Faltan rutas.", **w.by)
+    closing = actions.close_session(**w.by)
+    address, said = open_link(client, w, "Corregir sus datos")
+    assert client.post(address, said | {"reason": "Errata."}).status_code == 422
+    for _twice in range(2):
+        right = {"title": "Jefa de Transporte", "name": "Ana Pérez", "reason": "Errata."}
+        assert client.post(address, said | right).status_code == 302
+    client.logout()
+    public = client.get(w.session.address("live")).text
+    assert (public.count("Trasnporte"), public.count("Errata."), "Peres" in public) == (1, 1, False)
+    assert ("Jefa de Transporte" in read_act(w), "Trasnporte" in read_act(w)) == (True, False)
+    actions.strike_step(step=closing, **w.by)
+    worlds_acts.close(w, reread(w.session), AT)
+    acts.freeze_act(**w.by)
+    with denied("addendum"):
+        actions.correct_guest(attendee=guest, title="Otra", reason="Tarde.", **w.by)

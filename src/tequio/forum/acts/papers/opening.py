@@ -14,7 +14,7 @@ from tequio.forum.acts.papers.phrases import begin_sentence, find_day, say_hour
 from tequio.forum.floor.models import Attendee, Step
 from tequio.forum.floor.queries import Floor
 from tequio.forum.floor.queries.recount import tell_changes
-from tequio.forum.floor.vocab import StepKind
+from tequio.forum.floor.vocab import RECOUNTS, StepKind
 from tequio.forum.sessions.models import Item, Session
 from tequio.kit.days import spell_day
 from tequio.kit.ordinal import write_ordinal
@@ -95,9 +95,11 @@ def tell_quorum(session: Session, steps: Sequence[Step], declared: Step) -> list
 
 
 def tell_recounts(floor: Floor) -> Iterator[Block]:
-    """Yield each correction of the roll: why, and what stood before."""
-    for step in floor.of_kind(StepKind.RECOUNT):
+    """Yield each correction of the roll or of a count: why, and what stood before."""
+    for step in floor.of_kind(*RECOUNTS):
         said = _("The roll call was corrected %(hour)s, for this reason:")
+        if step.kind == StepKind.RETALLY:
+            said = _("The count of a vote was corrected %(hour)s, for this reason:")
         yield blocks.make_paragraph(said % {"hour": say_hour(floor.session, step.when, with_day=True)})
         yield from blocks.split_paragraphs(step.text, "quote")
         yield from map(blocks.make_paragraph, tell_changes(floor, step))

@@ -9,7 +9,7 @@ from django.db.models import Exists, Max, Q
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.vocab import Standing
 from tequio.forum.floor.models import Step, Vote
-from tequio.forum.floor.vocab import StepKind, VotePurpose
+from tequio.forum.floor.vocab import RECOUNTS, StepKind, VotePurpose
 from tequio.forum.sessions.models import Amendment, Session
 from tequio.forum.sessions.vocab import Change
 from tequio.record import queries as record
@@ -22,7 +22,7 @@ _SUBSTANCE = (
     StepKind.AGREEMENT,
     StepKind.ACCREDITATION,
     StepKind.CORRECTION,
-    StepKind.RECOUNT,
+    *RECOUNTS,
 )
 _OF_THE_AGENDA = (Change.ADDED, Change.REWORDED, Change.WITHDRAWN)
 

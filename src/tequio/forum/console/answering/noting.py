@@ -83,7 +83,7 @@ def _open_vote(form: forms.NoteForm, said: Said, how: Said) -> None:
 
 def _count_vote(form: forms.CountForm, said: Said, how: Said) -> None:
     vote, seen = said["vote"], _read_seen(form)
-    if vote.method in (VoteMethod.ROLL_CALL, VoteMethod.UNANIMITY):
+    if vote.is_named:
         ballots = {seat.id: said[field.name] for seat, field in form.seat_fields if seen is None or seat.id in seen}
         counted: Said = {"ballots": {seat: ballot for seat, ballot in ballots.items() if ballot}}
     else:

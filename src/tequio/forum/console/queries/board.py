@@ -13,9 +13,10 @@ from django.utils.text import capfirst
 from tequio.forum.approvals.queries import is_approvable
 from tequio.forum.console.queries.saying import name_attendee, tell_outcome, tell_quorum, tell_step
 from tequio.forum.floor.models import Agreement, Attendee, Step, Vote
+from tequio.forum.floor.policies import is_correctable
 from tequio.forum.floor.queries import Floor, Quorum, label_every_seat
 from tequio.forum.floor.queries.recount import find_annulled, tell_changes
-from tequio.forum.floor.vocab import FIRM, Ballot, Fate, StepKind, VoteMethod
+from tequio.forum.floor.vocab import FIRM, RECOUNTS, Ballot, Fate, StepKind, VoteMethod
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import ItemKind, SessionMode, SessionState
@@ -87,9 +88,22 @@ class Note(NamedTuple):
     is_new_day: bool
     is_struck: bool
     words: str
-    changes: Sequence[str] = ()  # of a correction of the roll
+    changes: Sequence[str] = ()  # of a recount
     is_recounted: bool = False
     is_added: bool = False
+    step: Step | None = None
+
+    @property
+    def guest(self) -> Attendee | None:
+        """Whoever came without a seat, if it notes that."""
+        who = self.step.attendee if self.step and self.kind == StepKind.ARRIVAL else None
+        return who if who and who.holder_id is None else None
+
+    @property
+    def count(self) -> Vote | None:
+        """The vote whose result it notes, while that can be corrected."""
+        vote = self.step.vote if self.step and self.kind == StepKind.RESULT else None
+        return vote if vote and is_correctable(vote) else None
 
 
 class Result(NamedTuple):
@@ -98,7 +112,7 @@ class Result(NamedTuple):
     vote: Vote
     outcome: str
     voters: list[tuple[str, str]]
-    is_recounted: bool = False
+    recount: Step | None = None
 
 
 class Board:
@@ -216,13 +230,13 @@ class Board:
         """The votes that were closed, the latest first."""
         labels = label_every_seat(self.session)
         said = dict(Ballot.choices)
-        recounted = {one.vote_id for one in self.floor.steps if one.number in self.recounted}
+        recounts = {one.vote_id: self.recounted[one.number] for one in self.floor.steps if one.number in self.recounted}
         return [
             Result(
                 one,
                 tell_outcome(one),
                 [(labels[seat], str(said.get(one.ballots.get(seat), ""))) for seat in one.frozen["voters"]],
-                one.pk in recounted,
+                recounts.get(one.pk),
             )
             for one in reversed(self.floor.votes)
             if one.result
@@ -240,21 +254,22 @@ class Board:
             before, day = day, day if one.before else place.day_of(one.when)
             when = one.when if is_timed and not one.before else None
             changes = tell_changes(self.floor, one) if one.changes else ()
-            mended = (changes, one.number in self.recounted, bool(one.before))
+            mended = (changes, one.number in self.recounted, bool(one.before), one)
             found.append(
                 Note(one.key, one.number, one.kind, when, day != before, one.is_struck, tell_step(one), *mended)
             )
         return found
 
     @cached_property
-    def recounted(self) -> set[int]:
-        """The numbers of the steps whose figures a correction of the roll changed."""
-        changes = (one for step in self.floor.of_kind(StepKind.RECOUNT) for one in step.changes)
-        return {one["step"] for one in changes if one["fate"] == Fate.RECOUNTED}
+    def recounted(self) -> dict[int, Step]:
+        """The last correction that changed the figures of a step, by the number of that step."""
+        recounts = self.floor.of_kind(*RECOUNTS)
+        return {one["step"]: step for step in recounts for one in step.changes if one["fate"] == Fate.RECOUNTED}
 
     @property
-    def last_recount(self) -> Step | None:
-        return next(iter(self.floor.of_kind(StepKind.RECOUNT)[-1:]), None)
+    def last_recounts(self) -> list[Step]:
+        """The last correction of the roll, and that of a count."""
+        return list({one.kind: one for one in self.floor.of_kind(*RECOUNTS)}.values())
 
     @cached_property
     def annulled(self) -> list[Vote]:
@@ -273,7 +288,7 @@ class Board:
     def hide(self) -> dict[str, str]:
         """What holds now, as `flagsOf` of the script says it."""
         state, is_met = self.session.state, self.quorum.is_met
-        is_open, is_named = state == SessionState.OPEN, self.vote and self.vote.method in ("roll-call", "unanimity")
+        is_open, is_named = state == SessionState.OPEN, self.vote and self.vote.is_named
         item, nominee = self.item, self.find_nominee(self.item)
         is_early = self.not_before is not None and now() < self.not_before
         # An act is voted again whenever its words change.

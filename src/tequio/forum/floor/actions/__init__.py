@@ -21,11 +21,12 @@ from tequio.forum.floor.actions.passing import note_succession
 from tequio.forum.floor.actions.presence import (
     accredit_substitute,
     correct_attendees,
+    correct_guest,
     note_arrival,
     note_departure,
     note_recusal,
 )
-from tequio.forum.floor.actions.recount import correct_roll, follow_correction
+from tequio.forum.floor.actions.recount import correct_roll, correct_vote, follow_correction
 from tequio.forum.floor.actions.striking import strike_step
 from tequio.forum.floor.actions.votes import close_vote, open_vote, vote_unanimously
 
@@ -36,7 +37,9 @@ __all__ = [
     "close_vote",
     "correct_agreement",
     "correct_attendees",
+    "correct_guest",
     "correct_roll",
+    "correct_vote",
     "declare_not_held",
     "follow_correction",
     "keep_intervention",

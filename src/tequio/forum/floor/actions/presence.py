@@ -4,14 +4,16 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from django.conf import settings
 from django.db import transaction
+from django.utils import translation
 from django.utils.translation import gettext as _
 
 from tequio.forum.actions import confirm_holder
 from tequio.forum.floor import events
 from tequio.forum.floor.actions._log import Pen, take_pen, take_words
 from tequio.forum.floor.models import Attendee, Step, Vote
-from tequio.forum.floor.policies import can_run_session
+from tequio.forum.floor.policies import can_correct_notes, can_run_session
 from tequio.forum.floor.vocab import StepKind
 from tequio.forum.models import Holder
 from tequio.forum.policies import can_keep_body
@@ -152,6 +154,42 @@ def correct_attendees(*, holder: Holder, actor: Actor, at: datetime) -> None:
     audit(trace, actor=actor, at=at)
 
 
+@transaction.atomic
+def correct_guest(
+    *,
+    attendee: Attendee,
+    title: str,
+    name: str = "",
+    institution: str = "",
+    reason: str,
+    session: Session,
+    key: str = "",
+    actor: Actor,
+    at: datetime,
+) -> Step:
+    """Correct the post, name or institution of somebody without a seat; the step says what stood before, and why."""
+    pen = take_pen(session, key, None, at)
+    require(can_correct_notes(actor, pen.session))
+    if done := pen.find_repeat(StepKind.RENAMING):
+        return done
+    pen.expect(*SessionState.values)
+    guest = reload_row(pen.session.attendees.filter(holder=None), attendee.pk)
+    said = _name_guest(title, name, institution)
+    if not (changed := [one for one in said if said[one] != getattr(guest, one)]):
+        raise Refused(None, _("That is what stands already: change what was wrong."))
+    reason = take_words("reason", reason)
+    with translation.override(settings.LANGUAGE_CODE):  # it is kept, and read by everybody
+        # A name is not repeated: it may be that of somebody who never came.
+        lines = [_("The name of «%(post)s» was changed.") % {"post": said["title"]}] * ("name" in changed)
+        for one in (one for one in changed if one != "name"):
+            lines.append(_("It said «%(old)s», and says «%(new)s».") % {"old": getattr(guest, one), "new": said[one]})
+        lines.append(_("Reason: %(reason)s") % {"reason": reason})
+    Attendee.objects.filter(pk=guest.pk).update(**said)
+    step = pen.write(StepKind.RENAMING, text=" ".join(lines))
+    audit(pen.trace(step), actor=actor, at=at)
+    return step
+
+
 def _seat_attendee(pen: Pen, holder: Holder) -> Attendee:
     seat = holder.seat
     if not any(one.id == seat.public_id for one in pen.floor.rules.seats):
@@ -169,11 +207,14 @@ def _admit_guest(pen: Pen, capacity: str, title: str, name: str, institution: st
     """Return whoever came back in the same words, or somebody new: two may have one post."""
     if capacity not in Capacity.values or capacity in SEATED:
         raise Refused("capacity", _("Say in what capacity they take part: guest, presenter or facilitation."))
-    said = {
-        "capacity": capacity,
+    said = {"capacity": capacity} | _name_guest(title, name, institution)
+    away = pen.session.attendees.filter(**said).exclude(pk__in=list(pen.floor.arrivals))
+    return away.first() or Attendee.objects.create(session=pen.session, key=pen.key, **said)
+
+
+def _name_guest(title: str, name: str, institution: str) -> dict[str, str]:
+    return {
         "title": take_words("title", title, most=LONGEST_TITLE),
         "name": take_words("name", name, most=200, is_required=False),
         "institution": take_words("institution", institution, most=LONGEST_TITLE, is_required=False),
     }
-    away = pen.session.attendees.filter(**said).exclude(pk__in=list(pen.floor.arrivals))
-    return away.first() or Attendee.objects.create(session=pen.session, key=pen.key, **said)

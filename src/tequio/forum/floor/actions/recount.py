@@ -1,8 +1,9 @@
-"""A roll call that was wrong is put right once, however much was counted with it since."""
+"""A roll call or a count that was wrong is put right once, however much was decided since."""
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterator, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
+from copy import copy
 from dataclasses import replace
 from datetime import datetime
 from typing import Any
@@ -15,8 +16,9 @@ from tequio.forum.floor import events, verdict
 from tequio.forum.floor.actions._log import Pen, take_pen, take_words
 from tequio.forum.floor.actions.presence import _seat_attendee
 from tequio.forum.floor.actions.striking import _expect_no_frozen_act, _name_struck, _undo_step
+from tequio.forum.floor.actions.votes import _count_ballots, _judge_vote
 from tequio.forum.floor.models import Step, Vote
-from tequio.forum.floor.policies import can_correct_roll, can_run_session
+from tequio.forum.floor.policies import can_correct_notes, can_correct_roll, can_run_session, is_correctable
 from tequio.forum.floor.queries import Floor, undoers
 from tequio.forum.floor.queries.recount import Unseen, list_moments, tell_changes
 from tequio.forum.floor.vocab import Ballot, Fate, StepKind, VoteMethod
@@ -69,22 +71,56 @@ def correct_roll(
     changes += _count_again(Floor(pen.session))
     correction = pen.write(StepKind.RECOUNT, text=reason, changes=changes)
     floor = Floor(pen.session)
-    lines, fates = tell_changes(floor, correction), {one["step"]: one["fate"] for one in changes}
+    fates = {one["step"]: one["fate"] for one in changes}
     votes = [fates[one.number] for one in floor.log if one.kind == StepKind.RESULT and one.number in fates]
     said: Change = {"recounted": votes.count(Fate.RECOUNTED), "annulled": len(votes) - votes.count(Fate.RECOUNTED)}
     said |= {name: floor.opening.frozen[name] for name in ("present", "seats", "needed") if floor.opening}
     record(events.RollCorrected(**pen.names, **said, why=hash_text(reason)), actor=actor, at=at)
-    # The latest first: what rests on a vote goes before it.
-    for step in (one for one in reversed(floor.steps) if one.number in fates and (one.vote or one.agreement)):
-        follow_correction(correction=correction, step=step, actor=actor, at=at)
-    if seen not in (None, Unseen(lines).digest):
-        raise Unseen(lines)
+    _follow_changes(floor, correction, seen, actor, at)
+    return correction
+
+
+@transaction.atomic
+def correct_vote(
+    *,
+    vote: Vote,
+    ballots: Mapping[str, str] | None = None,
+    totals: Mapping[str, int] | None = None,
+    casting: str = "",
+    reason: str,
+    seen: str | None = None,
+    session: Session,
+    key: str = "",
+    actor: Actor,
+    at: datetime,
+) -> Step:
+    """Say how a vote really went, as `close_vote` takes it. Raises Unseen as `correct_roll` does.
+
+    No correction decides for the body: a vote that it would turn is struck out, with what rests on it.
+    """
+    pen = take_pen(session, key, None, at)
+    require(can_correct_notes(actor, pen.session))
+    if done := pen.find_repeat(StepKind.RETALLY):
+        return done
+    pen.expect(*SessionState.values)
+    step = next((one for one in pen.floor.of_kind(StepKind.RESULT) if one.vote_id == vote.pk), None)
+    if step is None or step.vote is None:
+        raise Refused(None, _("That is no longer in this session, or was never saved. Choose again."))
+    require(is_correctable(step.vote))
+    reason, right = take_words("reason", reason), copy(step.vote)
+    change = _count_anew(pen.floor, step, right, ballots or {}, totals, casting)
+    if change["fate"] == Fate.RECOUNTED:
+        Vote.objects.filter(pk=vote.pk).update(method=right.method)
+    correction = pen.write(StepKind.RETALLY, text=reason, changes=list(_count_again(Floor(pen.session), change)))
+    said: Change = {"vote": vote.urn, "method": str(right.method), "why": hash_text(reason)}
+    record(events.VoteCorrected(**pen.names, **said), actor=actor, at=at)
+    _follow_changes(Floor(pen.session), correction, seen, actor, at)
     return correction
 
 
 @transaction.atomic
 def follow_correction(*, correction: Step, step: Step, actor: Actor, at: datetime) -> None:
-    """Do to a vote, or to what rests on one, what the last step of its session, a correction of the roll, found."""
+    """Do to a vote, or to what rests on one, what the last step of its session, a correction, found."""
     pen = take_pen(correction.session, "", None, at)
     require(can_run_session(actor, pen.session))
     change = next((one for one in correction.changes if one["step"] == step.number), None)
@@ -92,7 +128,7 @@ def follow_correction(*, correction: Step, step: Step, actor: Actor, at: datetim
         return
     if change["fate"] == Fate.RECOUNTED and (vote := step.vote):
         tally = {name: change["after"][name] for name in _TALLY}
-        Vote.objects.filter(pk=vote.pk).update(frozen=step.frozen, **tally)
+        Vote.objects.filter(pk=vote.pk).update(frozen=step.frozen, is_recounted=True, **tally)
         tally["ballots"] = encode_document(tally["ballots"])[1]
         fact = events.VoteRecounted(**pen.names, vote=vote.urn, present=step.frozen["present"], **tally)
         record(fact, actor=actor, at=at)
@@ -107,6 +143,32 @@ def follow_correction(*, correction: Step, step: Step, actor: Actor, at: datetim
     _undo_step(pen, step)
     pen.session.save(update_fields=["agenda_approved_at"])
     record(_name_struck(pen, step, correction.text), actor=actor, at=at)
+
+
+def _follow_changes(floor: Floor, correction: Step, seen: str | None, actor: Actor, at: datetime) -> None:
+    lines, changed = tell_changes(floor, correction), {one["step"] for one in correction.changes}
+    # The latest first: what rests on a vote goes before it.
+    for step in (one for one in reversed(floor.steps) if one.number in changed and (one.vote or one.agreement)):
+        follow_correction(correction=correction, step=step, actor=actor, at=at)
+    if seen not in (None, Unseen(lines).digest):
+        raise Unseen(lines)
+
+
+def _count_anew(
+    floor: Floor, step: Step, vote: Vote, ballots: Mapping[str, str], totals: Mapping[str, int] | None, casting: str
+) -> Change:
+    """Give the copy of a vote other ballots, under the seats and rules of its moment, and return the change."""
+    then = floor.go_back(floor.steps[: floor.steps.index(step)], step)
+    quorum, result = then.quorum_for(vote.item), vote.result
+    before = {name: getattr(vote, name) for name in _TALLY}
+    vote.ballots, vote.casting = {}, ""
+    _count_ballots(vote, quorum.voters, ballots, totals)
+    _judge_vote(vote, then.rules, quorum, casting)
+    if (after := {name: getattr(vote, name) for name in _TALLY}) == before:
+        raise Refused(None, _("That is the count that stands already: change what was wrong."))
+    seats = {name: step.frozen[name] for name in ("present", "seats", "needed")} | {"voters": len(quorum.voters)}
+    fate = Fate.RECOUNTED if vote.result == result else Fate.OVERTURNED
+    return {"step": step.number, "fate": fate, "before": seats | before, "after": seats | after}
 
 
 def _strike_move(pen: Pen, step: Step) -> Change:
@@ -159,12 +221,14 @@ def _refuse_if_added(step: Step, changed: Collection[int]) -> None:
     raise Refused("left", _("%(who)s is not noted as present.") % {"who": step.attendee})
 
 
-def _count_again(floor: Floor) -> Iterator[Change]:
-    """Count each quorum again with the steps before it, and yield what differs."""
+def _count_again(floor: Floor, known: Change | None = None) -> Iterator[Change]:
+    """Count each quorum again with the steps before it, and yield what differs; that of one vote may be `known`."""
     kept: list[Step] = []
     fallen, unseated = set[int | None](), set[int | None]()
     for step in floor.steps:
-        change = _count_step(floor.go_back(kept, step), step) if step.frozen else None
+        change = known if known and known["step"] == step.number else None
+        if step.frozen and not change:
+            change = _count_step(floor.go_back(kept, step), step)
         if step.kind in (StepKind.AGREEMENT, StepKind.ACCREDITATION) and (step.agreement or step).vote_id in fallen:
             change = {"step": step.number, "fate": Fate.BASELESS}
             unseated |= {step.holder_id} - {None}
@@ -199,7 +263,7 @@ def _count_step(then: Floor, step: Step) -> Change | None:
 
 def _count_tally(vote: Vote, voters: Sequence[str]) -> dict[str, Any]:
     """Return what is known of the ballots of some seats. Totals name nobody, so they stay as they were counted."""
-    if vote.method not in (VoteMethod.UNANIMITY, VoteMethod.ROLL_CALL):
+    if not vote.is_named:
         return {name: getattr(vote, name) for name in _TALLY}
     said = dict.fromkeys(voters, Ballot.YES.value) if vote.method == VoteMethod.UNANIMITY else vote.ballots
     ballots = {seat: said[seat] for seat in voters if seat in said}

@@ -14,22 +14,21 @@ from tequio.forum.actions import reopen_nomination
 from tequio.forum.floor import events
 from tequio.forum.floor.actions._log import Pen, take_pen, take_words
 from tequio.forum.floor.models import Agreement, Step, Vote
-from tequio.forum.floor.policies import can_run_session
+from tequio.forum.floor.policies import can_run_session, is_correctable
 from tequio.forum.floor.queries import undoers
-from tequio.forum.floor.vocab import FIRM, StepKind, VotePurpose
+from tequio.forum.floor.vocab import FIRM, RECOUNTS, StepKind, VotePurpose
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit, record
-from tequio.record.queries import urn
 
 _PRESENCE = (StepKind.ARRIVAL, StepKind.DEPARTURE, StepKind.RECUSAL)
 # What no later step depends on, and what tells no fact.
 _LOOSE = (StepKind.ITEM, StepKind.INTERVENTION)
 _TRACED = (*_PRESENCE, *_LOOSE, StepKind.VOTING, StepKind.ACCREDITATION)
-_MENDING = (StepKind.STRIKE, StepKind.RECOUNT)
+_MENDING = (StepKind.STRIKE, StepKind.RENAMING, *RECOUNTS)
 _DECIDING = (StepKind.RESULT, StepKind.AGREEMENT, StepKind.ACCREDITATION)
 _STATE_BEFORE: dict[str, str] = {
     StepKind.OPENING: SessionState.CALLED,
@@ -114,18 +113,8 @@ def _tell_hindrance(pen: Pen, later: Step, step: Step) -> str:
 
 
 def _expect_no_frozen_act(step: Step) -> None:
-    if step.kind == StepKind.RESULT and step.vote and _approved_frozen_act(step.vote):
-        raise Refused(
-            "step", _("This vote is on minutes that have since been published: only an addendum can correct it.")
-        )
-
-
-def _approved_frozen_act(vote: Vote) -> bool:
-    """Tell whether a vote approved the act of an earlier session, which is frozen; an act has its session's id."""
-    if not (vote.purpose == VotePurpose.ACT and vote.is_approved and vote.item):
-        return False
-    named = vote.item.matter.removeprefix(urn("act", ""))
-    return Session.objects.filter(public_id=named, sealed_at__isnull=False).exists()
+    if step.kind == StepKind.RESULT and step.vote and not (may := is_correctable(step.vote)):
+        raise Refused("step", may.reason)
 
 
 def _rests_on(later: Step, step: Step) -> bool:

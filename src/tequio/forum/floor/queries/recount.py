@@ -1,4 +1,4 @@
-"""What a correction of the roll changed, in the sentences that its preview, the log and the act all use."""
+"""What a recount changed, in the sentences that its preview, the log and the act all use."""
 
 from __future__ import annotations
 
@@ -10,8 +10,8 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from tequio.forum.floor.models import Step, Vote
-from tequio.forum.floor.queries import Floor
-from tequio.forum.floor.vocab import Fate, StepKind
+from tequio.forum.floor.queries import Floor, label_every_seat
+from tequio.forum.floor.vocab import RECOUNTS, Ballot, Fate, StepKind
 from tequio.forum.models import Body
 from tequio.forum.sessions.queries import Matter
 from tequio.forum.sessions.vocab import SessionState
@@ -50,6 +50,8 @@ def tell_changes(floor: Floor, correction: Step) -> list[str]:
     """Say all that a correction changed, each thing beside what stood before."""
     steps = {one.number: one for one in floor.log}
     lines = [_tell_change(steps, steps[one["step"]], one) for one in correction.changes]
+    if correction.kind == StepKind.RETALLY:
+        lines[1:1] = _tell_ballots(floor, correction.changes[0])
     if not any("before" in one for one in correction.changes):
         lines.append(_("No quorum and no result changes."))
     return lines
@@ -57,7 +59,7 @@ def tell_changes(floor: Floor, correction: Step) -> list[str]:
 
 def find_annulled(floor: Floor) -> list[Vote]:
     """Return the votes that a correction struck out, and whose question was not put again."""
-    numbers = {one["step"] for step in floor.of_kind(StepKind.RECOUNT) for one in step.changes if _is_annulled(one)}
+    numbers = {one["step"] for step in floor.of_kind(*RECOUNTS) for one in step.changes if _is_annulled(one)}
     asked = [(one.vote.question, one.number) for one in floor.of_kind(StepKind.VOTING) if one.vote]
     return [
         one.vote
@@ -69,12 +71,12 @@ def find_annulled(floor: Floor) -> list[Vote]:
 
 def list_annulled(body: Body, _at: datetime) -> list[Matter]:
     """Return for the next agenda the votes that were annulled in a session that has ended, until one is taken again."""
-    corrections = Step.objects.filter(session__body=body, session__state=SessionState.CLOSED, kind=StepKind.RECOUNT)
+    corrections = Step.objects.filter(session__body=body, session__state=SessionState.CLOSED, kind__in=RECOUNTS)
     sessions = {one.session for one in corrections.select_related("session__body__jurisdiction").defer("changes")}
     found = [vote for one in sorted(sessions, key=lambda one: one.pk) for vote in find_annulled(Floor(one))]
     taken = Vote.objects.filter(session__body=body, is_struck=False).exclude(result="")
     again = set(taken.filter(item__matter__in=[one.urn for one in found]).values_list("item__matter", flat=True))
-    text = _("New vote on «%(question)s», which a correction of the roll call annulled")
+    text = _("New vote on «%(question)s», which a correction annulled")
     # A matter that came from elsewhere, and an act, return by themselves.
     return [
         Matter(one.urn, text % {"question": _shorten(one.question)})
@@ -106,6 +108,19 @@ def _tell_change(steps: Mapping[int, Step], step: Step, change: Mapping[str, Any
     if step.holder:
         return _("The accreditation of %(who)s falls with its vote.") % {"who": step.holder.title}
     return " ".join(filter(None, (f"{name_moment(step)}.", *_tell_count(step, change))))
+
+
+def _tell_ballots(floor: Floor, change: Mapping[str, Any]) -> list[str]:
+    """Say who voted otherwise than was noted: the totals may be the same."""
+    labels = label_every_seat(floor.session) | {"": _("Casting vote of the presidency")}
+    old, new = (one["ballots"] | {"": one["casting"]} for one in (change["before"], change["after"]))
+    words = {name: str(label).lower() for name, label in Ballot.choices} | {"": _("no vote")}
+    said = _("%(seat)s: %(right)s (it was noted as: %(wrong)s).")
+    return [
+        said % {"seat": label, "right": words[new[seat]], "wrong": words[old.get(seat, "")]}
+        for seat, label in labels.items()
+        if seat in new and new[seat] != old.get(seat)
+    ]
 
 
 def _lower_first(words: str) -> str:
