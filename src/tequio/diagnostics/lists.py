@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.vocab import State
 from tequio.diagnostics import policies, queries, vocab
 from tequio.diagnostics.models import Brief, Diagnosis, Recommendation
-from tequio.diagnostics.queries.briefs import standing_briefs
+from tequio.diagnostics.queries.briefs import all_briefs
 from tequio.diagnostics.vocab import DiagnosisState, Uptake
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Link, Way
@@ -131,8 +131,8 @@ def list_briefs(kind: type[Brief], *columns: Column, **more: Any) -> PublicList:
         name=vocab.BRIEFS[word][0],
         route=kind.NOUN,
         title=kind.PLURAL,
-        rows=lambda: standing_briefs(kind).filter(state=State.PUBLISHED),
-        every=lambda: standing_briefs(kind),
+        rows=lambda: all_briefs(kind).filter(state=State.PUBLISHED),
+        every=lambda: all_briefs(kind),
         keeps=policies.can_keep_diagnoses,
         columns=(
             Column(word, _("Permanent name"), Urn, lambda one: one.urn, where=FILES),

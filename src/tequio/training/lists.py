@@ -7,12 +7,18 @@ from operator import attrgetter
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.policies import can_manage_gatherings
+from tequio.people.vocab import Publicity
 from tequio.training.models import Cycle
-from tequio.training.queries.cycles import all_cycles, name_stages, public_cycles
+from tequio.training.queries.cycles import name_stages, public_cycles
 from tequio.web.lists import API, DATA, FILES, Address, Badge, Column, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Way
 
 TO_WORKSHOPS = Way(_("Workshops"), "training:workshops")
+
+
+def _show_state(cycle: Cycle) -> Badge | str:
+    return "" if cycle.stands else Badge(Publicity(cycle.state).label, "incomplete" if cycle.is_withdrawn else "draft")
+
 
 CYCLES = PublicList(
     name="cycles",
@@ -21,7 +27,7 @@ CYCLES = PublicList(
     lede=_("Workshops that build on each other, stage by stage."),
     empty=_("Each cycle will be here, with its stages and their workshops."),
     rows=lambda: public_cycles().prefetch_related("stages"),
-    every=lambda: all_cycles().prefetch_related("stages"),
+    every=lambda: Cycle.objects.select_related("jurisdiction").prefetch_related("stages"),
     keeps=can_manage_gatherings,
     columns=(
         Column("cycle", _("Permanent name"), Urn, attrgetter("urn"), where=FILES),
@@ -30,7 +36,7 @@ CYCLES = PublicList(
             "year",
             _("Year"),
             int,
-            cell=lambda one: [str(one.year), "" if one.is_public else Badge(_("Draft"), "draft")],
+            cell=lambda one: [str(one.year), _show_state(one)],
         ),
         Column("purpose", _("What for"), where=DATA),
         Column("stages", _("Stages"), list[str], name_stages),

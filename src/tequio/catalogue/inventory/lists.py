@@ -30,6 +30,7 @@ WAYS = (
     Way(_("Infrastructure needs"), "catalogue:needs"),
     Way(_("Repository strategy"), "catalogue:strategy"),
 )
+_BADGES: dict[str, str] = {State.DRAFT: "draft", State.WITHDRAWN: "incomplete"}
 _URN = Column("urn", _("Permanent name"), Urn, where=FILES)
 
 
@@ -71,10 +72,10 @@ def _field_column(kind: type[Line], name: str, type: Any = str, **more: Any) -> 
 
 
 def _describe_lines(kind: type[Line], *columns: Column, **more: Any) -> PublicList:
-    """Describe the list of a kind of lines; a draft says so beside its name."""
+    """Describe the list of a kind of lines; a draft or a withdrawn one says so beside its name."""
 
     def name_line(line: Line) -> list[Any]:
-        return [_link_to(line), Badge(State.DRAFT.label, "draft") if line.state == State.DRAFT else None]
+        return [_link_to(line), None if line.stands else Badge(State(line.state).label, _BADGES[line.state])]
 
     reason = Column("reason", _("Why it was last corrected"), where=DATA)
     columns = (replace(columns[0], cell=name_line), *columns[1:], reason, _URN)

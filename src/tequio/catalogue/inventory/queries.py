@@ -87,7 +87,16 @@ def published_lines(kind: type[Line]) -> QuerySet[Any]:
 
 def lines_for(actor: Actor, jurisdiction: Jurisdiction, kind: type[Line]) -> QuerySet[Any]:
     """Return the lines of a place whose page an actor may see. The draft of a review is its reviewer's alone."""
-    found, public = lines_of(kind).filter(jurisdiction=jurisdiction), ~Q(state=State.DRAFT)
+    return _add_own(actor, jurisdiction, kind, ~Q(state=State.DRAFT))
+
+
+def listed_lines(actor: Actor, jurisdiction: Jurisdiction, kind: type[Line]) -> QuerySet[Any]:
+    """Return the lines of a place that stand, and the drafts and withdrawn ones that an actor keeps."""
+    return _add_own(actor, jurisdiction, kind, Q(state=State.PUBLISHED))
+
+
+def _add_own(actor: Actor, jurisdiction: Jurisdiction, kind: type[Line], public: Q) -> QuerySet[Any]:
+    found = lines_of(kind).filter(jurisdiction=jurisdiction)
     if kind is not Appraisal and coordinates(actor, jurisdiction):
         return found
     if kind is Holding:

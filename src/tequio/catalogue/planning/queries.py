@@ -84,7 +84,17 @@ def public_plans() -> QuerySet[PublicationPlan]:
 
 def plans_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[PublicationPlan]:
     """Return the plans of a place whose page an actor may see: a draft is for its institution and the coordination."""
-    found, public = publication_plans().filter(jurisdiction=jurisdiction), Q(published_on__isnull=False)
+    return _add_own(actor, jurisdiction, Q(published_on__isnull=False))
+
+
+def unlisted_plans(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[PublicationPlan]:
+    """Return the drafts and the withdrawn plans of a place that an actor keeps, without their lines."""
+    own = _add_own(actor, jurisdiction, Q(pk__in=())).prefetch_related(None)
+    return own.exclude(published_on__isnull=False, withdrawal="")
+
+
+def _add_own(actor: Actor, jurisdiction: Jurisdiction, public: Q) -> QuerySet[PublicationPlan]:
+    found = publication_plans().filter(jurisdiction=jurisdiction)
     own = of_own_institution(actor) | Q(heir=find_publisher(actor) or 0)
     return found if coordinates(actor, jurisdiction) else found.filter(public | own)
 

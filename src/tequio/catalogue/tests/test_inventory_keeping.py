@@ -128,7 +128,7 @@ def test_data_are_open_while_their_dataset_stands(nl):
     assert queries.sum_holdings(nl.jurisdiction) == [queries.Sum(nl.culture, 6, 2, 1, 3, 1)]
     assert [count for count, _words in HOLDINGS.figures(nl.jurisdiction)] == [2, 1, 3]
     told = read_context("/nl/inventario-de-datos/", nl.liaison)
-    assert (told["drafts"], told["page_obj"].paginator.count) == (1, 7)
+    assert (told["drafts"], told["page_obj"].paginator.count) == (1, 8)
     own, every = (forms.LineForm(None, line=line, actor=one).fields for one in (nl.liaison, nl.coordination))
     assert (list(own["institution"].queryset), every["institution"].queryset.count()) == ([nl.culture], 5)
     assert (set(own["dataset"].queryset), own["institution"].initial) == ({public, withdrawn}, nl.culture.pk)

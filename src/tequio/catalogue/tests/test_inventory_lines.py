@@ -62,7 +62,9 @@ def test_a_line_is_private_then_public_then_corrected_then_withdrawn(world: Simp
     assert fact.data["text"] == sha256(Client().get(f"{url[:-1]}.json").content).hexdigest()
     assert client.post(f"{url}eliminar/").status_code == 403
     client.post(f"{url}retirar/", {"reason": "Ya no aplica."})
-    assert "Otro nombre" not in client.get(listed).text
+    assert "Otro nombre" not in Client().get(listed).text + open_browser(world.other_liaison).get(listed).text
+    assert all(one in client.get(listed).text for one in ("Otro nombre", "Retirado"))
+    assert "Otro nombre" not in client.get(f"{listed[:-1]}.csv").getvalue().decode()
     assert "Ya no aplica." in Client().get(url).text
 
 

@@ -27,10 +27,14 @@ def list_kinds() -> dict[str, type[Brief]]:
     return {one.NOUN: one for one in Brief.__subclasses__()}
 
 
+def all_briefs(kind: type[Brief]) -> QuerySet[Any]:
+    """Return those of a kind, also drafts and what was withdrawn."""
+    return lines_of(kind).select_related("diagnosis") if "diagnosis" in kind.TOLD else lines_of(kind)
+
+
 def standing_briefs(kind: type[Brief]) -> QuerySet[Any]:
     """Return those of a kind that were not withdrawn, drafts too."""
-    found = lines_of(kind).exclude(state=State.WITHDRAWN)
-    return found.select_related("diagnosis") if "diagnosis" in kind.TOLD else found
+    return all_briefs(kind).exclude(state=State.WITHDRAWN)
 
 
 def holds_briefs(place: Jurisdiction) -> bool:

@@ -5,12 +5,13 @@ from __future__ import annotations
 from dataclasses import replace
 from typing import Any
 
+from django.db.models import Count, Q
 from django.http import HttpResponse, HttpResponseBase
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue.inventory import policies, queries
 from tequio.catalogue.inventory.lists import LISTS, SUMS, list_terms
-from tequio.catalogue.inventory.models import Appraisal, Attribute, Holding, Line, Phase
+from tequio.catalogue.inventory.models import Appraisal, Attribute, Holding, Line, Phase, Strategy
 from tequio.catalogue.inventory.views.lines import PAGES
 from tequio.catalogue.inventory.vocab import DEFAULT_ATTRIBUTES
 from tequio.catalogue.views.asked import find_dataset
@@ -23,17 +24,22 @@ from tequio.web.views.lists import download_list, show_list
 
 
 def show_lines(request: Request, kind: type[Line]) -> HttpResponse:
-    """Show the public lines of a kind, and among them the drafts of whoever reads."""
-    seen = queries.lines_for(request.actor, request.jurisdiction, kind).exclude(state=State.WITHDRAWN)
+    """Show the public lines of a kind, and among them the drafts and withdrawn ones of whoever reads."""
+    seen = queries.listed_lines(request.actor, request.jurisdiction, kind)
     listing = replace(_fit_list(request, kind), every=seen.all)
-    more: dict[str, Any] = {"noun": kind.NOUN, "drafts": seen.filter(state=State.DRAFT).count()}
+    counts = seen.aggregate(
+        drafts=Count("pk", filter=Q(state=State.DRAFT)), kept=Count("pk", filter=~Q(state=State.WITHDRAWN))
+    )
+    more: dict[str, Any] = {"noun": kind.NOUN, **counts}
     if kind is Attribute:
         return show_list(request, listing, "catalogue/inventory/attributes.html", defaults=DEFAULT_ATTRIBUTES, **more)
     if kind is Phase:
         strategy = queries.strategy_for(request.actor, request.jurisdiction)
+        if not strategy:  # only then can one come back
+            more["withdrawn"] = queries.listed_lines(request.actor, request.jurisdiction, Strategy).order_by("-pk")
         more |= {"strategy": strategy, "terms": list_terms(strategy) if strategy else ()}
         more["steps"] = strategy and PAGES.offer(request, strategy)
-        more["orphans"] = seen.filter(institution=None).order_by("starts_on")
+        more["orphans"] = seen.filter(institution=None).exclude(state=State.WITHDRAWN).order_by("starts_on")
         return show_list(request, listing, "catalogue/inventory/strategy.html", **more)
     return show_list(request, listing, "catalogue/inventory/lines.html", **more)
 

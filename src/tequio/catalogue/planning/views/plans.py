@@ -29,14 +29,15 @@ from tequio.web.views.workflow import WorkflowPages, link_to
 
 @require_safe
 def show_plans(request: Request) -> HttpResponse:
-    """Show the public plans; above them the drafts of whoever asks."""
+    """Show the public plans; above them the drafts and the withdrawn plans of whoever asks."""
     place = request.jurisdiction
-    drafts = queries.plans_for(request.actor, place).prefetch_related(None).filter(published_on=None)
+    own = queries.unlisted_plans(request.actor, place) if isinstance(request.actor, Officer) else ()
     return show_list(
         request,
         PUBLICATION_PLANS,
         "catalogue/planning/plans.html",
-        drafts=drafts if isinstance(request.actor, Officer) else (),
+        drafts=[one for one in own if not one.is_public],
+        withdrawn=[one for one in own if one.is_withdrawn],
         deadline=queries.deadline_of(place).day_in(place.day_of(now()).year),
     )
 
