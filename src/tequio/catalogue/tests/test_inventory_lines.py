@@ -63,7 +63,7 @@ def test_a_line_is_private_then_public_then_corrected_then_withdrawn(world: Simp
     assert client.post(f"{url}eliminar/").status_code == 403
     client.post(f"{url}retirar/", {"reason": "Ya no aplica."})
     assert "Otro nombre" not in Client().get(listed).text + open_browser(world.other_liaison).get(listed).text
-    assert all(one in client.get(listed).text for one in ("Otro nombre", "Retirado"))
+    assert re.search(rf'(?s)href="{url}".*Retirado|Lo que se retiró.*href="{url}"', client.get(listed).text)
     assert "Otro nombre" not in client.get(f"{listed[:-1]}.csv").getvalue().decode()
     assert "Ya no aplica." in Client().get(url).text
 
