@@ -12,7 +12,7 @@ from allauth.mfa.totp.internal.auth import TOTP
 
 from tequio.config import demo
 from tequio.config.living import TELLERS
-from tequio.formalities.correspondence.actions import publish_letter
+from tequio.formalities.correspondence.actions import WORKFLOW as LETTER_WORKFLOW
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum.acts.models import Act
 from tequio.forum.charter.models import Reform
@@ -115,5 +115,5 @@ def bring_eighteenth(world: SimpleNamespace, source: str) -> Act:
     annexed = {f"agreements-{row}-pages": url for row, url in enumerate(pages, 3)}
     import_act(world, source.encode(), lapsed="followed", **annexed)
     for letter in Letter.objects.filter(is_public=False):
-        publish_letter(letter=letter, **world.by)
+        LETTER_WORKFLOW.publish(item=letter, **world.by)
     return Act.objects.get()

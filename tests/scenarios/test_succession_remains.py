@@ -90,7 +90,7 @@ def test_a_signature_a_message_and_an_unissued_letter_fall_to_the_coordination(s
     type(standing.oficio_unit).objects.update(institution=old)
     assert (duty in owed_by(chief, AT), list(messages_owed(chief))) == (False, [])
     with pytest.raises(Denied):
-        letters.delete_letter(letter=standing.oficio_draft, actor=chief, at=AT)
+        letters.WORKFLOW.delete(item=standing.oficio_draft, actor=chief, at=AT)
 
     leave_to(heir, old)
 
@@ -98,7 +98,7 @@ def test_a_signature_a_message_and_an_unissued_letter_fall_to_the_coordination(s
     assert list(messages_owed(chief)) == [standing.inbox_message]
     note_unsigned(signatory=line, reason="Se extinguió.", actor=chief, at=AT)
     assert duty not in owed_by(chief, AT)
-    letters.delete_letter(letter=standing.oficio_draft, actor=chief, at=AT)
+    letters.WORKFLOW.delete(item=standing.oficio_draft, actor=chief, at=AT)
     assert not Letter.objects.filter(state="draft").exists()
 
 

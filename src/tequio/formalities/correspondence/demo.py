@@ -20,7 +20,7 @@ def tell_filing(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> N
     if "stamp" in told:
         actions.stamp_letter(letter=letter, values=_read_note(told["stamp"]), **who)
     if told.get("is_public"):
-        actions.publish_letter(letter=letter, **who)
+        actions.WORKFLOW.publish(item=letter, **who)
 
 
 def tell_routing(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:

@@ -21,8 +21,9 @@ from tequio.formalities.correspondence.vocab import (
 from tequio.formalities.signing.models import Instrument
 from tequio.kit import ids
 from tequio.kit.days import write_day
-from tequio.people.models import Institution, Jurisdiction, Office
-from tequio.record import queries as record
+from tequio.kit.policy import YES, Decision, no
+from tequio.people.models import Institution, Jurisdiction, Office, Publishable
+from tequio.people.vocab import Publicity
 from tequio.web.ways import Link
 
 
@@ -78,13 +79,15 @@ class Folio(models.Model):
         return self.written
 
 
-class Letter(models.Model):
+class Letter(Publishable):
     """An official letter (R084). `number` is as it was written; `number_key` is what finds it however it is spelled.
 
-    `office` wrote it down, and its institution keeps it. One with a `unit` is written and issued here.
+    `office` wrote it down, and its institution keeps it. One with a `unit` is written and issued here. Its `state`
+    says whether it counts, and its `reason` why it was voided or last corrected. Withdrawn, it is private again.
     """
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE = "formalities:{}_letter"
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="letters")
     office = models.ForeignKey(Office, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     # The successor that keeps it since that institution ended.
@@ -111,11 +114,8 @@ class Letter(models.Model):
     folio = models.OneToOneField(Folio, on_delete=models.PROTECT, null=True, blank=True, related_name="letter")
     instrument = models.ForeignKey(Instrument, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     is_public = models.BooleanField(default=False)
-    # Why it was voided or last corrected; and why it is no longer public.
-    reason = models.TextField(blank=True)
+    # Why it is no longer public.
     withdrawal = models.TextField(blank=True)
-    # Counts the changes of its words, so that nobody undoes or issues one without seeing it.
-    revision = models.PositiveIntegerField(default=0)
 
     class Meta:
         ordering = ["-dated_on", "-pk"]
@@ -131,9 +131,30 @@ class Letter(models.Model):
         """Return one of its pages, by the name of the address; needs its place at hand."""
         return reverse(f"formalities:{name}", args=[self.jurisdiction.slug, self.public_id])
 
+    def move_to(self, state: str, reason: str = "") -> None:
+        self.is_public, self.withdrawal = state == self.PUBLISHED, reason
+
+    def count_change(self, reason: str, revision: int | None) -> None:
+        """Make it the next revision. Why it was voided stays; and while it is private, why it was corrected."""
+        kept = self.reason if self.is_voided or not self.is_public else ""
+        super().count_change(reason, revision)
+        self.reason = f"{kept} {self.reason}".strip()
+
     @property
-    def urn(self) -> str:
-        return record.urn("letter", self.public_id)
+    def stands(self) -> bool:
+        return self.is_public
+
+    @property
+    def is_withdrawn(self) -> bool:
+        return bool(self.withdrawal)
+
+    @property
+    def why_withdrawn(self) -> str:
+        return self.withdrawal
+
+    @property
+    def is_withdrawable(self) -> Decision:
+        return YES if self.is_public else no(_("It is not public"))
 
     @property
     def is_draft(self) -> bool:
@@ -213,10 +234,12 @@ class Routing(Note):
         return bool(self.office and self.office.institution.ended_on and not self.seen_on)
 
 
-class LetterTemplate(models.Model):
-    """The words of a letter with placeholders (R087). The ready ones are data, and have no row."""
+class LetterTemplate(Publishable):
+    """The words of a letter with placeholders (R087). The ready ones are data, and have no row. None is public."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE, TOLD = "formalities:{}_template", ("name",)
+    state, reason, revision = Publicity.DRAFT, "", 0  # no columns
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="letter_templates")
     name = models.CharField(max_length=LONGEST_LINE)
     subject = models.CharField(max_length=LONGEST_SUBJECT)
@@ -228,8 +251,8 @@ class LetterTemplate(models.Model):
     class Meta:
         ordering = ["name", "pk"]
 
-    def __str__(self) -> str:
-        return self.name
+    def get_absolute_url(self) -> str:
+        return reverse("formalities:stationery", args=[self.jurisdiction.slug])
 
     @property
     def placeholders(self) -> dict[str, str]:

@@ -67,18 +67,6 @@ def can_attach_file(actor: Actor, letter: Letter, *, is_scan: bool) -> Decision:
     return can_keep_letter(actor, letter) if is_scan else can_change_letter(actor, letter)
 
 
-def can_delete_letter(actor: Actor, letter: Letter) -> Decision:
-    """Delete a draft; whoever keeps it, once the institution that would issue it has ended."""
-    if letter.is_draft and letter.unit and letter.unit.institution.ended_on:
-        return can_keep_letter(actor, letter)
-    return can_change_letter(actor, letter) if letter.is_draft else no(_("It is in the register: void it instead."))
-
-
-def can_publish_letter(actor: Actor, letter: Letter) -> Decision:
-    """Make it public, or private again."""
-    return no(_("It is a draft: issue it first.")) if letter.is_draft else can_keep_letter(actor, letter)
-
-
 def can_use_unit(actor: Actor, unit: Unit) -> Decision:
     """Take its folios and say how they are written: its own institution, and no other."""
     if isinstance(actor, System) or (isinstance(actor, Officer) and actor.institution_id == unit.institution_id):

@@ -139,7 +139,7 @@ def test_a_turned_letter_stands_on_a_desk_until_it_ends(world, at, ending) -> No
     assert letter.number in liaison.get("/nl/oficios/oficialia.csv", {"waiting": "yes"}).text
     assert letter.number not in browse(world.other_liaison).get("/nl/oficios/oficialia.csv").text
     with pytest.raises(Denied):
-        actions.publish_letter(letter=letter, actor=world.liaison, at=at)
+        actions.WORKFLOW.publish(item=letter, actor=world.liaison, at=at)
 
     if ending == "seen":
         actions.settle_routing(routing=routing, outcome="Hecho.", actor=world.liaison, at=at)
@@ -159,7 +159,7 @@ def test_publishing_a_letter_does_not_publish_a_scan_that_nobody_has_seen(world,
     letter, keeper = worlds.registered(world, at), browse(world.coordination)
     upload = SimpleUploadedFile("a.jpg", scans.draw("JPEG"))
     asked = keeper.post(letter.get_absolute_url() + "escaneo/", {"upload": upload}).url
-    actions.publish_letter(letter=letter, actor=world.coordination, at=at)
+    actions.WORKFLOW.publish(item=letter, actor=world.coordination, at=at)
     letter.refresh_from_db()
     assert Client().head(letter.scan.get_absolute_url()).status_code == 403
 
@@ -175,7 +175,7 @@ def test_the_public_version_has_no_mail_and_a_withdrawn_letter_is_gone(world, at
     private = actions.attach_file(letter=letter, upload=listed, title="Lista", **who)
     url, street = letter.get_absolute_url(), Client()
     assert {street.get(one).status_code for one in (url, annex.get_absolute_url())} == {404}
-    actions.publish_letter(letter=letter, **who)
+    actions.WORKFLOW.publish(item=letter, **who)
 
     word = docx.Document(BytesIO(street.get(url.rstrip("/") + ".docx").content))
     shown = [street.get(one).text for one in (url, url.rstrip("/") + ".json", "/nl/oficios.csv")]
@@ -187,9 +187,28 @@ def test_the_public_version_has_no_mail_and_a_withdrawn_letter_is_gone(world, at
     assert mail in browse(world.coordination).get(url).text
     assert [street.head(one.get_absolute_url()).status_code for one in (annex, private)] == [200, 403]
 
-    actions.withdraw_letter(letter=letter, reason="Tenía datos de más.", **who)
+    actions.WORKFLOW.withdraw(item=letter, reason="Tenía datos de más.", **who)
     assert [street.get(one).status_code for one in (url, annex.get_absolute_url())] == [410, 404]
     assert letter.number not in street.get(url).text + street.get("/nl/oficios.csv").text
+
+
+@pytest.mark.parametrize("voided", ["", "Era un duplicado."])
+def test_a_withdrawn_letter_is_corrected_in_private_and_returns_saying_so(world, at, voided) -> None:
+    who, letter = {"actor": world.coordination, "at": at}, worlds.published(world, at)
+    page, keeper = letter.get_absolute_url(), browse(world.coordination)
+    keeper.post(letter.address("withdraw_letter"), {"reason": "Tenía un domicilio."})
+    assert [letter.address(one) in keeper.get(page).text for one in ("change_letter", "publish_letter")] == [True, True]
+    actions.change_letter(letter=letter, values={"text": "Ya sin domicilio."}, **who)
+    if voided:
+        actions.void_letter(letter=letter, reason=voided, **who)
+    assert Client().get(page).status_code == 410
+
+    keeper.post(letter.address("publish_letter"), {"reason": "Ya se quitó."})
+
+    shown = Client().get(page).text
+    assert all(one in shown for one in ("Ya sin domicilio.", "Tenía un domicilio.", "Ya se quitó.", voided))
+    served = Client().get(page.rstrip("/") + ".json").content
+    assert sha256(served).hexdigest() in bytes(record.feed().latest("pk").entry).decode()
 
 
 def test_a_refused_scan_leaves_no_letter_and_keeps_what_was_typed(world) -> None:

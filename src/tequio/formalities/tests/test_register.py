@@ -95,8 +95,8 @@ def test_each_state_of_a_letter_allows_its_own_steps(w):
     for may, states in (
         (policies.can_note_letter, "filed"),
         (policies.can_change_letter, "draft filed"),
-        (policies.can_delete_letter, "draft"),
-        (policies.can_publish_letter, "filed voided"),
+        (actions.WORKFLOW.can_delete, "draft"),
+        (actions.WORKFLOW.can_publish, "filed voided"),
         (policies.can_issue_letter, "draft filed"),
         (policies.can_request_signature, "filed"),
     ):
@@ -111,7 +111,7 @@ def test_each_state_of_a_letter_allows_its_own_steps(w):
     gone = put(w.institutions.culture, ended_on=TODAY)
     put(w.letter, state="draft", unit=put(w.unit, institution=gone))
     for row, change in ((gone, {"ended_on": None}), (w.letter, {"state": "filed"})):
-        unless(partial(policies.can_delete_letter, w.coordination, w.letter), row, **change)
+        unless(partial(actions.WORKFLOW.can_delete, w.coordination, w.letter), row, **change)
 
 
 def test_a_routing_waits_until_it_is_seen_to_answered_or_corrected(w):
@@ -216,8 +216,8 @@ def test_a_number_is_found_however_it_is_spelled_and_a_letter_without_one_by_its
 
 def test_a_public_letter_changes_with_a_reason_and_each_change_is_stated_once(w):
     publish, withdraw = (
-        partial(actions.publish_letter, **w.by),
-        partial(actions.withdraw_letter, reason="Datos.", **w.by),
+        partial(actions.WORKFLOW.publish, item=w.letter, **w.who),
+        partial(actions.WORKFLOW.withdraw, item=w.letter, reason="Datos.", **w.who),
     )
     stated(publish(), "letter-published", text=queries.write_text(w.letter)[1])
     with in_silence():
@@ -267,6 +267,6 @@ def test_a_file_is_told_by_its_hash_and_erased_with_a_reason_or_with_its_draft(w
         actions.remove_file(file=other, **w.far.by)
     assert list(File.objects.all()) == [other]
     attach(b"Uno", is_scan=True)
-    actions.delete_letter(letter=put(w.letter, state="draft"), **w.who)
+    actions.WORKFLOW.delete(item=put(w.letter, state="draft"), **w.who)
     assert (File.objects.count(), w.place.letters.count()) == (0, 0)
     traced(w.letter, "letter-deleted")

@@ -40,7 +40,13 @@ def test_a_template_is_of_its_place_and_what_is_written_beside_it_prevails(w):
     for field in ("addressee", "text", "sender"):
         with refused("Write something", field):
             actions.change_letter(letter=draft, values={field: ""}, **w.who)
-    actions.delete_template(template=template, **w.who)
+    delete = partial(actions.TEMPLATE_WORKFLOW.delete, item=template, **w.who)
+    with denied("write templates"):
+        delete(actor=w.far.coordination)
+    delete()
+    for late in (delete, partial(actions.save_template, jurisdiction=w.place, template=template, values=said, **w.who)):
+        with refused("removed it meanwhile"):
+            late()
     assert not w.place.letter_templates.exists()
     clone(draft, sender="F")
     clone(draft, sender="G", unit=None)

@@ -29,7 +29,7 @@ def registered(world: SimpleNamespace, at: datetime, *, by: Any = None, **values
 
 def published(world: SimpleNamespace, at: datetime, **values: Any) -> Letter:
     """Write down a letter and publish it."""
-    return actions.publish_letter(letter=registered(world, at, **values), actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=registered(world, at, **values), actor=world.coordination, at=at)
 
 
 def unit(world: SimpleNamespace, at: datetime, **values: Any) -> Unit:

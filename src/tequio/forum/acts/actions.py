@@ -128,7 +128,7 @@ def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) 
                 None, _("The minutes changed while you were looking at them. Read them again before you publish them.")
             )
         for letter in (one.letter for one in draft.annexes if one.letter and not one.letter.is_public):
-            correspondence.publish_letter(letter=letter, actor=SYSTEM, at=at)
+            correspondence.WORKFLOW.publish(item=letter, actor=SYSTEM, at=at)
         act.instrument = _put_to_signers(act, draft.document, pdf, draft.lines, actor, at)
         act.save()
         vote = draft.approval.vote.urn if draft.approval.vote else ""

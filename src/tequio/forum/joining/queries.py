@@ -43,7 +43,7 @@ def interests() -> QuerySet[Any]:
     own = Agreement.objects.standing().filter(session__body=OuterRef("appeal__body")).order_by("pk")
     noticing = own.filter(Q(item__matter=OuterRef("matter")) | Q(papers__letter=OuterRef("letter")))
     filed = Letter.objects.filter(state=LetterState.FILED).order_by("pk").values("pk")
-    stamps = Stamp.objects.filter(letter=OuterRef("letter"), letter__is_public=True, correction=None).order_by("on")
+    stamps = Stamp.objects.filter(Stamp.STANDING, letter=OuterRef("letter"), letter__is_public=True).order_by("on")
     found = Interest.objects.select_related("appeal__body__jurisdiction")
     return found.annotate(matter=Concat(Value(record.urn("interest", "")), "public_id")).annotate(
         noticed=Subquery(noticing.values("pk")[:1]),

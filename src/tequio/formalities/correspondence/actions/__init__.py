@@ -3,16 +3,14 @@
 from __future__ import annotations
 
 from tequio.formalities.correspondence.actions.filing import (
+    WORKFLOW,
     attach_file,
     change_letter,
-    publish_letter,
     register_letter,
     remove_file,
     void_letter,
-    withdraw_letter,
 )
 from tequio.formalities.correspondence.actions.issuing import (
-    delete_letter,
     draft_letter,
     issue_letter,
     request_signature,
@@ -25,7 +23,7 @@ from tequio.formalities.correspondence.actions.noting import (
     strike_note,
 )
 from tequio.formalities.correspondence.actions.stationery import (
-    delete_template,
+    TEMPLATE_WORKFLOW,
     save_template,
     save_unit,
     take_folio,

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -24,11 +24,72 @@ from tequio.formalities.correspondence.words import cut_private
 from tequio.formalities.signing import actions as signing
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import hash_text
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused, no, require
+from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
-from tequio.record.actions import audit, record
+from tequio.record.actions import audit
+
+
+class LetterWorkflow(Workflow[Letter]):
+    """How a letter of the register is published and withdrawn, and a draft deleted.
+
+    A room that publishes one as the annex of something asks its own policy, and may then act as the installation.
+    """
+
+    model = Letter
+    drafted, deleted = events.LetterKept, events.LetterDeleted
+    published, corrected, withdrawn = events.LetterPublished, events.LetterAmended, events.LetterWithdrawn
+    cites_revision = True
+
+    def can_keep(self, actor: Actor, item: Letter) -> Decision:
+        return policies.can_keep_letter(actor, item)
+
+    def can_change(self, actor: Actor, item: Letter) -> Decision:
+        return policies.can_change_letter(actor, item)
+
+    def can_publish(self, actor: Actor, item: Letter) -> Decision:
+        return no(_("It is a draft: issue it first.")) if item.is_draft else self.can_keep(actor, item)
+
+    def can_delete(self, actor: Actor, item: Letter) -> Decision:
+        """Delete a draft; whoever keeps it, once the institution that would issue it has ended."""
+        if not item.is_draft:
+            return no(_("It is in the register: void it instead."))
+        return (self.can_keep if item.unit and item.unit.institution.ended_on else self.can_change)(actor, item)
+
+    def lock(self, item: Letter) -> Letter:
+        return _lock_letter(item)
+
+    def hash_words(self, item: Letter) -> str:
+        return queries.write_text(item)[1]
+
+    def describe_facts(self, item: Letter) -> dict[str, Any]:
+        return {"what": "corrected", "why": hash_text(item.withdrawal), "before": {}, "after": {}}  # none of its words
+
+    def list_warnings(self, item: Letter, step: str) -> Iterable[Any]:
+        if step == "delete":
+            return item.annexes.select_related("file")
+        if step == "withdraw":
+            return [
+                _("Its page will show the public only your reason. Minutes that were signed with it do not change.")
+            ]
+        said = _(
+            "Anyone will be able to read it, with its names, stamps and files. Email addresses, telephone numbers and "
+            "personal ID numbers found in its text are left out."
+        )
+        return [said]
+
+    def prepare(self, item: Letter, step: str, actor: Actor, at: datetime) -> None:
+        """Erase the files of a draft with it."""
+        if step == "delete":
+            kept = [item.scan, *(one.file for one in item.annexes.select_related("file"))]
+            item.annexes.all().delete()
+            Letter.objects.filter(pk=item.pk).update(scan=None)
+            for file in filter(None, kept):
+                files.forget_file(file=file, tenant=item.jurisdiction.urn, actor=SYSTEM, at=at)
+
+
+WORKFLOW = LetterWorkflow()
 
 
 @examine_first
@@ -83,14 +144,7 @@ def change_letter(
         _date_letter(letter, values, at)
     if model_to_dict(letter) == before:
         return letter
-    if revision not in (None, letter.revision):
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    if letter.is_public:
-        letter.reason = take_reason(reason)
-    letter.revision += 1
-    letter.save()
-    _state_change(letter, "corrected", actor, at)
-    return letter
+    return WORKFLOW.save_revision(letter, reason, revision, actor, at)
 
 
 @examine_first
@@ -128,9 +182,7 @@ def remove_file(*, letter: Letter, file: File, reason: str = "", actor: Actor, a
         letter.scan = None
     elif not letter.annexes.filter(file=file).delete()[0]:
         return
-    if letter.is_public:
-        letter.reason = take_reason(reason)
-    letter.revision += 1
+    letter.count_change(reason, None)
     letter.save()
     files.forget_file(file=file, tenant=letter.jurisdiction.urn, actor=SYSTEM, at=at)
     _state_change(letter, "file-removed", actor, at)
@@ -147,37 +199,6 @@ def void_letter(*, letter: Letter, reason: str, actor: Actor, at: datetime) -> L
         signing.void_instrument(instrument=sheet, reason=letter.reason, actor=SYSTEM, at=at)
     letter.save()
     _state_change(letter, "voided", actor, at)
-    return letter
-
-
-@transaction.atomic
-def publish_letter(*, letter: Letter, actor: Actor, at: datetime) -> Letter:
-    """Let everybody read the public version of a letter, with its stamps and files. Once more changes nothing.
-
-    A room that publishes it as the annex of something asks its own policy, and may then act as the installation.
-    """
-    letter = _lock_letter(letter)
-    if letter.is_public:
-        return letter
-    require(policies.can_publish_letter(actor, letter))
-    letter.is_public, letter.withdrawal = True, ""
-    letter.save()
-    text = queries.write_text(letter)[1]
-    record(events.LetterPublished(tenant=letter.jurisdiction.urn, subject=letter.urn, text=text), actor=actor, at=at)
-    return letter
-
-
-@transaction.atomic
-def withdraw_letter(*, letter: Letter, reason: str, actor: Actor, at: datetime) -> Letter:
-    """Make a letter private again, with its files; its address says why. Once more changes nothing."""
-    letter = _lock_letter(letter)
-    require(policies.can_publish_letter(actor, letter))
-    if not letter.is_public:
-        return letter
-    letter.is_public, letter.withdrawal = False, take_reason(reason)
-    letter.save()
-    fact = events.LetterWithdrawn(tenant=letter.jurisdiction.urn, subject=letter.urn, why=hash_text(letter.withdrawal))
-    record(fact, actor=actor, at=at)
     return letter
 
 

@@ -9,7 +9,6 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files import actions as files
 from tequio.formalities.correspondence import events, papers, policies, queries, words
 from tequio.formalities.correspondence.actions import stationery
 from tequio.formalities.correspondence.actions._keeping import _fill_letter, _lock_letter
@@ -17,7 +16,7 @@ from tequio.formalities.correspondence.models import Letter, LetterTemplate, Uni
 from tequio.formalities.correspondence.papers.setting import write_pdf
 from tequio.formalities.correspondence.vocab import TEMPLATED, WORDS, Direction, LetterState
 from tequio.formalities.signing import actions as signing
-from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Office
 from tequio.people.queries import Officer
@@ -91,19 +90,6 @@ def request_signature(*, letter: Letter, office: Office, actor: Actor, at: datet
     letter.save(update_fields=["instrument"])
     audit(events.LetterKept(tenant=letter.jurisdiction.urn, subject=letter.urn, what="frozen"), actor=actor, at=at)
     return letter
-
-
-@transaction.atomic
-def delete_letter(*, letter: Letter, actor: Actor, at: datetime) -> None:
-    """Delete a draft, with its files. It never had a folio, so none is missing."""
-    letter = _lock_letter(letter)
-    require(policies.can_delete_letter(actor, letter))
-    trace = events.LetterDeleted(tenant=letter.jurisdiction.urn, subject=letter.urn)
-    kept = [letter.scan, *(one.file for one in letter.annexes.select_related("file"))]
-    letter.delete()
-    for file in filter(None, kept):
-        files.forget_file(file=file, tenant=trace.tenant, actor=SYSTEM, at=at)
-    audit(trace, actor=actor, at=at)
 
 
 def _fill_template(template: LetterTemplate, fillings: Mapping[str, str]) -> dict[str, str]:

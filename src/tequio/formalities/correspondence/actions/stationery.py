@@ -23,11 +23,34 @@ from tequio.formalities.correspondence.vocab import (
     YEAR,
 )
 from tequio.kit.actor import Actor
-from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.locking import RowGone, lock_row
+from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.text import fold
+from tequio.people.actions import Workflow
 from tequio.people.models import Institution, Jurisdiction
 from tequio.record.actions import audit
+
+
+class TemplateWorkflow(Workflow[LetterTemplate]):
+    """A template of letters is never published: it is only deleted, as a draft is."""
+
+    model = LetterTemplate
+    deleted = events.StationeryKept
+
+    def can_keep(self, actor: Actor, item: LetterTemplate) -> Decision:
+        return policies.can_keep_templates(actor, item.jurisdiction)
+
+    def can_publish(self, actor: Actor, item: LetterTemplate) -> Decision:
+        return no(_("This is never published."))
+
+    def lock(self, item: LetterTemplate) -> LetterTemplate:
+        return lock_row(LetterTemplate.objects.select_related("jurisdiction"), item.pk)
+
+    def describe_facts(self, item: LetterTemplate) -> dict[str, Any]:
+        return {"subject": item.jurisdiction.urn, "before": {"template": item.name}}
+
+
+TEMPLATE_WORKFLOW = TemplateWorkflow()
 
 
 @transaction.atomic
@@ -89,8 +112,11 @@ def save_template(
     """Write a template of a place, or change one; the letters that were made from it stay as they are."""
     template = template or LetterTemplate(jurisdiction=jurisdiction)
     require(policies.can_keep_templates(actor, template.jurisdiction))
+    kept = queries.list_templates(jurisdiction)
+    if template.pk and template not in kept:
+        raise RowGone
     template.name = _take_words(values, "name", LONGEST_LINE, is_needed=True)
-    others = [one for one in queries.list_templates(jurisdiction) if one.public_id != template.public_id]
+    others = [one for one in kept if one.public_id != template.public_id]
     if fold(template.name) in {fold(one.name) for one in others}:
         raise Refused("name", _("Another template already has this name."))
     for name in TEMPLATED:
@@ -103,15 +129,6 @@ def save_template(
     trace = events.StationeryKept(tenant=jurisdiction.urn, subject=jurisdiction.urn, after={"template": template.name})
     audit(trace, actor=actor, at=at)
     return template
-
-
-@transaction.atomic
-def delete_template(*, template: LetterTemplate, actor: Actor, at: datetime) -> None:
-    """Delete a template of a place."""
-    require(policies.can_keep_templates(actor, template.jurisdiction))
-    place = template.jurisdiction.urn
-    template.delete()
-    audit(events.StationeryKept(tenant=place, subject=place, before={"template": template.name}), actor=actor, at=at)
 
 
 def _lock_unit(unit: Unit) -> Unit:

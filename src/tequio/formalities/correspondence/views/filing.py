@@ -136,29 +136,6 @@ def remove_file(request: Request, public_id: str, file_id: str) -> HttpResponse:
 
 
 @login_required
-def publish_letter(request: Request, public_id: str) -> HttpResponse:
-    """Publish a letter, after saying what everybody will read."""
-    letter = find_letter(request, public_id)
-    require(policies.can_publish_letter(request.actor, letter))
-    lede = _(
-        "Anyone will be able to read it, with its names, stamps and files. Email addresses, telephone numbers and "
-        "personal ID numbers found in its text are left out."
-    )
-    title, save = _("Publish the letter"), partial(actions.publish_letter, letter=letter)
-    return _answer_on(request, letter, RefusableForm(posted(request)), save, title=title, lede=lede, button=title)
-
-
-@login_required
-def withdraw_letter(request: Request, public_id: str) -> HttpResponse:
-    """Make a letter private again."""
-    letter = find_letter(request, public_id)
-    require(policies.can_publish_letter(request.actor, letter))
-    title, save = _("Make it private again"), partial(actions.withdraw_letter, letter=letter)
-    lede = _("Its page will show the public only your reason. Minutes that were signed with it do not change.")
-    return _answer_on(request, letter, forms.LetterReasonForm(posted(request)), save, title=title, lede=lede)
-
-
-@login_required
 def void_letter(request: Request, public_id: str) -> HttpResponse:
     """Void a letter."""
     letter = find_letter(request, public_id)

@@ -23,7 +23,8 @@ from tequio.kit.policy import require
 from tequio.people.queries import Officer, Request
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 
@@ -36,6 +37,16 @@ def _find_template(request: Request, template_id: str) -> LetterTemplate | None:
     if template_id and found is None:
         raise Http404
     return found
+
+
+def _find_own_template(request: Request, template_id: str) -> LetterTemplate:
+    require(policies.can_keep_templates(request.actor, request.jurisdiction))
+    return get_object_or_404(request.jurisdiction.letter_templates, public_id=template_id)
+
+
+TEMPLATE_PAGES = WorkflowPages(
+    actions.TEMPLATE_WORKFLOW, _find_own_template, lambda request, *_ids, **_keys: _link_stationery(request).url
+)
 
 
 @login_required
@@ -93,17 +104,6 @@ def request_signature(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def delete_letter(request: Request, public_id: str) -> HttpResponse:
-    """Delete a draft, after asking."""
-    letter = find_letter(request, public_id)
-    require(policies.can_delete_letter(request.actor, letter))
-    delete, goes = partial(actions.delete_letter, letter=letter), letter.annexes.select_related("file")
-    return ask_to_delete(
-        request, delete, name=letter, goes=goes, back=link_letter(letter), then=REGISTER.link(request).url
-    )
-
-
-@login_required
 def save_unit(request: Request, public_id: str = "") -> HttpResponse:
     """Say how a unit of one's institution numbers its letters."""
     require(policies.can_register_letters(request.actor, request.jurisdiction))
@@ -127,15 +127,6 @@ def save_template(request: Request, template_id: str = "") -> HttpResponse:
     save = partial(actions.save_template, jurisdiction=request.jurisdiction, template=own)
     form, title = forms.TemplateForm(posted(request), initial=start), _("Template of a letter")
     return answer_form(request, form, save, title=title, back=_link_stationery(request), done=_("It was saved."))
-
-
-@login_required
-def delete_template(request: Request, template_id: str) -> HttpResponse:
-    """Delete a template of the place, after asking."""
-    require(policies.can_keep_templates(request.actor, request.jurisdiction))
-    template = get_object_or_404(request.jurisdiction.letter_templates, public_id=template_id)
-    delete, back = partial(actions.delete_template, template=template), _link_stationery(request)
-    return ask_to_delete(request, delete, name=template, back=back, then=back.url)
 
 
 def _offer_start(request: Request) -> dict[str, Any]:

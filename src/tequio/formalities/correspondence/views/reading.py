@@ -12,7 +12,7 @@ from django.utils.text import slugify
 from django.views.decorators.http import require_safe
 
 from tequio.files import queries as files
-from tequio.formalities.correspondence import papers, policies, queries
+from tequio.formalities.correspondence import actions, papers, policies, queries
 from tequio.formalities.correspondence.lists import LETTERS, REGISTER
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.papers.setting import write_pdf, write_word
@@ -26,12 +26,16 @@ from tequio.web.downloads import answer_file
 from tequio.web.lists import FILES, ListSearch
 from tequio.web.page import keep_private, page
 from tequio.web.views.lists import PUBLIC, download_list, hand_over_rows, show_list
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 
 def find_letter(request: Request, public_id: str) -> Any:
     """Return the letter of an address, with whether it `is_in_hand`, if its reader may see it; else raise Http404."""
     return get_object_or_404(queries.letters_for(request.actor, request.jurisdiction), public_id=public_id)
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, find_letter, lambda request, *_ids, **_keys: REGISTER.link(request).url)
 
 
 def link_letter(letter: Letter) -> Link:
@@ -111,7 +115,7 @@ def _tell_keeping(request: Request, letter: Letter) -> dict[str, Any]:
         "may_route": may_route,
         "may_answer": may_route and not is_own,
         "may_change": policies.can_change_letter(actor, letter),
-        "may_delete": policies.can_delete_letter(actor, letter),
+        "buttons": PAGES.offer(request, letter),
         "may_issue": letter.is_draft and policies.can_issue_letter(actor, letter),
         "may_sign": policies.can_request_signature(actor, letter),
     }

@@ -39,7 +39,7 @@ def take_letter(session: Session, row: Row, by: Row) -> Letter:
             correspondence.stamp_letter(letter=letter, values=stamp, **by)
         except Refused as refusal:
             raise Refused("received_by" if refusal.field == "office" else "received_on", refusal.reason) from None
-    return correspondence.publish_letter(letter=letter, **by)
+    return correspondence.WORKFLOW.publish(item=letter, **by)
 
 
 def take_holder(session: Session, row: Row, by: Row) -> Holder:
