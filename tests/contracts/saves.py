@@ -156,6 +156,9 @@ SAVES: dict[tuple[str, str], Save] = {
         **by,
     ),
     ("people.institution-changed", "change_institution"): _change_institution,
+    ("people.office-corrected", "correct_office"): lambda world, by: people.correct_office(
+        office=world.liaison.office, title="Enlace de archivo ", reason=f"Errata {by['at']}", **by
+    ),
     ("people.transparency-liaison-named", "name_transparency_liaison"): lambda world, by: (
         people.name_transparency_liaison(institution=world.institutions.culture, post=world.post, **by)
     ),

@@ -65,6 +65,7 @@ urlpatterns: list[URLPattern] = [
     path(f"{_PLACE}/personas/invitaciones/<str:public_id>/reenviar/", people.resend_invitation, name="resend"),
     path(f"{_PLACE}/personas/invitaciones/<str:public_id>/retirar/", people.withdraw_invitation, name="withdraw"),
     path(f"{_PLACE}/personas/<str:public_id>/terminar/", people.end_office, name="end-office"),
+    path(f"{_PLACE}/personas/cargos/<str:public_id>/corregir/", people.correct_office, name="correct_office"),
     path(f"{_DIRECTORY}/nueva/", institutions.add_institution, name="add-institution"),
     path(f"{_DIRECTORY}/<str:public_id>/editar/", institutions.edit_institution, name="edit-institution"),
     path(f"{_DIRECTORY}/<str:public_id>/puestos/", contacts.posts, name="posts"),

@@ -46,7 +46,7 @@ from tequio.people.actions.leaders import erase_leader, export_leaders, note_lea
 from tequio.people.actions.looks import change_look
 from tequio.people.actions.merges import merge_institutions, merge_posts, part_institutions, part_posts
 from tequio.people.actions.networks import note_approach, publish_network
-from tequio.people.actions.offices import end_office, grant_office, invite
+from tequio.people.actions.offices import correct_office, end_office, grant_office, invite
 from tequio.people.actions.organisations import (
     ask_organisation_link,
     confirm_organisation,

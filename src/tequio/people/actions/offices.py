@@ -12,12 +12,14 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import Actor
 from tequio.kit.articles import fill_sentence
+from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
+from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
 from tequio.people import policies, queries
 from tequio.people.actions.institutions import _lock_institution, list_institution
-from tequio.people.events import InvitationMade, OfficeEnded, OfficeGranted
+from tequio.people.events import InvitationMade, OfficeCorrected, OfficeEnded, OfficeGranted, OfficeRetitled
 from tequio.people.models import Institution, Invitation, Jurisdiction, Office, Role, Tenure, User
 from tequio.people.vocab import INVITATION_DAYS
 from tequio.record.actions import audit, record
@@ -116,6 +118,33 @@ def end_office(*, tenure: Tenure, reason: str, successor: str = "", actor: Actor
     return tenure
 
 
+@transaction.atomic
+def correct_office(*, office: Office, title: str, reason: str = "", actor: Actor, at: datetime) -> Office:
+    """Correct the title of an office. The page of its institution, if that is public, says what it was and why.
+
+    Whoever holds it goes on holding it. Raises Refused for a title that another office like it has.
+    """
+    institution = _lock_institution(office.institution)
+    office, place = lock_row(Office.objects, office.pk), institution.jurisdiction
+    require(policies.can_grant_office(actor, place))
+    was, office.title = office.title, _take_title(title, office.role, institution)
+    if office.title == was:
+        return office
+    if institution.offices.filter(role=office.role_id, title=office.title).exists():
+        raise Refused("title", _("This institution has a role with that title already: tell them apart."))
+    if not institution.is_listed:
+        office.save()
+        audit(OfficeRetitled(tenant=place.urn, subject=office.urn, before={"title": was}), actor=actor, at=at)
+        return office
+    reason = take_reason(reason)
+    office.corrections.append({"on": place.day_of(at).isoformat(), "was": was, "reason": reason})
+    office.save()
+    cited = {"was": hash_text(was), "text": hash_text(office.title), "why": hash_text(reason)}
+    named: dict[str, Any] = {"tenant": place.urn, "subject": place.urn, "office": office.urn}
+    record(OfficeCorrected(**named | cited, institution=institution.urn), actor=actor, at=at)
+    return office
+
+
 def _invite_successor(tenure: Tenure, email: str, *, actor: Actor, at: datetime) -> None:
     if email.strip().lower() == tenure.user.email.lower():
         raise Refused(
@@ -132,12 +161,17 @@ def _get_or_add_office(*, institution: Institution, role: str, title: str) -> Of
     known = Role.objects.filter(code=role).first()
     if known is None:
         raise Refused("role", _("Choose a role from the list."))
-    called = tidy(title) or f"{known.name_es} · {institution}"
+    called = _take_title(title, known, institution)
+    return Office.objects.get_or_create(institution=institution, role=known, title=called)[0]
+
+
+def _take_title(title: str, role: Role, institution: Institution) -> str:
+    called = tidy(title) or f"{role.name_es} · {institution}"
     if "@" in called or queries.names_person(tidy(title)):
         raise Refused(
             "title", _("The title of a role is public: write the title, never a person's name or an email address.")
         )
-    return Office.objects.get_or_create(institution=institution, role=known, title=called[:160])[0]
+    return called[:160]
 
 
 def _check_period(starts_on: date, ends_on: date | None) -> None:

@@ -157,6 +157,28 @@ class OfficeEnded(Fact):
     ended_on: date
 
 
+class OfficeCorrected(Fact):
+    """An office is called otherwise. Its title before and after, and the reason, are cited by their SHA-256."""
+
+    name = "people.office-corrected"
+    topic = Topic.PEOPLE
+    sentence = _("%(actor)s corrected the title of the role “%(office)s” (%(institution)s).")
+    shown = ()
+
+    office: str
+    institution: str
+    was: str
+    text: str
+    why: str
+
+
+class OfficeRetitled(Trace):
+    """An office of an institution that is not public yet is called otherwise."""
+
+    name = "people.office-retitled"
+    sentence = _("%(actor)s corrected the title of a role that is not public yet.")
+
+
 class SiteInstalled(Trace):
     """The installation got its name, its first jurisdiction and its first coordination."""
 

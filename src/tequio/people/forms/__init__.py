@@ -32,6 +32,7 @@ from tequio.people.forms.people import (
     JurisdictionForm,
     MergeForm,
     MergeIntoForm,
+    OfficeTitleForm,
     PartsForm,
     PeopleSearchForm,
     PostForm,

@@ -18,7 +18,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.part import Part, every_part
 from tequio.people import queries
-from tequio.people.models import Institution, Jurisdiction, Post
+from tequio.people.models import Institution, Jurisdiction, Office, Post
 from tequio.people.vocab import (
     MOST_HOLIDAYS,
     PASSWORD_HELP,
@@ -30,7 +30,7 @@ from tequio.people.vocab import (
     Sector,
 )
 from tequio.web.fields import NumberField, list_box
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import RefusableForm, reason_field
 
 CHOOSE = ("", _("Choose one…"))
 DAY = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
@@ -230,6 +230,17 @@ class InviteForm(RefusableForm):
     def clean_institution(self) -> Institution:
         """Return the institution chosen."""
         return self.institutions[self.cleaned_data["institution"]]
+
+
+class OfficeTitleForm(RefusableForm):
+    """What an office is really called; where that is public, why it changes."""
+
+    title = InviteForm.base_fields["title"]
+
+    def __init__(self, data: Any, *, office: Office) -> None:
+        super().__init__(data, initial={"title": office.title})
+        if office.institution.is_listed:
+            self.fields["reason"] = reason_field()
 
 
 class EndOfficeForm(RefusableForm):

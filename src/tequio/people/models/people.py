@@ -227,6 +227,7 @@ class Office(models.Model):
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="offices")
     role = models.ForeignKey(Role, on_delete=models.PROTECT, related_name="offices")
     title = models.CharField(_("title of the role"), max_length=160)
+    corrections = models.JSONField(default=list, blank=True)  # of its title, public: [{on, was, reason}]
 
     objects = OfficeQuerySet.as_manager()
 

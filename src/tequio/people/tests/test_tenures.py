@@ -5,7 +5,11 @@ from functools import partial
 from types import SimpleNamespace
 from unittest.mock import Mock
 
+import pytest
+from django.urls import reverse
+
 from tequio.kit.actor import SYSTEM
+from tequio.kit.canonical import hash_text
 from tequio.kit.duty import Duty
 from tequio.people import actions, events, lists, queries, reactions
 from tequio.people.models import Contact, Institution, Invitation, Office, Tenure
@@ -37,6 +41,41 @@ def test_two_periods_of_one_office_share_no_day(world, by):
     put(world.institutions.culture, ended_on=day())
     with refused("no longer exists", "institution"):
         grant(title="Enlace de archivo")
+
+
+def test_the_title_of_an_office_is_corrected_with_a_reason_and_its_holder_stays(world, by):
+    office, was = world.liaison.office, world.liaison.office.title
+    correct = partial(actions.correct_office, office=office, title="Enlace de Transporte", reason="Errata.", **by)
+    actions.invite(institution=office.institution, role=office.role_id, title="Otro", email="a@example.org", **by)
+    with denied(""):
+        correct(actor=world.liaison)
+    for said, words in (({"title": "Otro"}, "already"), ({"title": "a@example.org"}, "never a person")):
+        with refused(words, "title"):
+            correct(**said)
+    with refused("", "reason"):
+        correct(reason=" ")
+
+    for _twice in range(2):
+        correct()
+
+    assert stated("people.office-corrected", "was", "why") == [(hash_text(was), hash_text("Errata."))]
+    assert tenure_of(world.liaison).office.title == "Enlace de Transporte"
+    put(office.institution, is_listed=False)
+    correct(title="Enlace de Movilidad", reason="")
+    assert (len(stated("people.office-corrected", "why")), len(reread(office).corrections)) == (1, 1)
+    assert reread(office).title == "Enlace de Movilidad"
+
+
+@pytest.mark.slow
+def test_the_page_of_an_institution_says_what_an_office_was_called(world, client):
+    office, slug = world.liaison.office, world.jurisdiction.slug
+    address = reverse("people:correct_office", args=[slug, office.public_id])
+    client.force_login(world.coordination.user)
+    assert address in client.get(reverse("people:people", args=[slug])).text
+    assert client.post(address, {"title": "Enlace de Transporte", "reason": "Fue una errata."}).status_code == 302
+    client.logout()
+    public = client.get(office.institution.get_absolute_url()).text
+    assert all(one in public for one in ("Enlace de Transporte", office.title, "Fue una errata."))
 
 
 def test_a_tenure_counts_on_its_last_day_and_not_on_the_day_it_is_cut(world, at):

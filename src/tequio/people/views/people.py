@@ -16,8 +16,8 @@ from tequio.jobs.queries import suspended_since
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people import actions, policies, queries
-from tequio.people.forms import AcceptForm, EndOfficeForm, InviteForm, PeopleSearchForm
-from tequio.people.models import Invitation, Tenure
+from tequio.people.forms import AcceptForm, EndOfficeForm, InviteForm, OfficeTitleForm, PeopleSearchForm
+from tequio.people.models import Invitation, Office, Tenure
 from tequio.people.queries import Request
 from tequio.web.forms import posted
 from tequio.web.page import keep_private, page
@@ -94,6 +94,23 @@ def end_office(request: Request, public_id: str) -> HttpResponse:
         done=_("The role is vacant. Whoever you named to come next receives an invitation.")
         if request.POST.get("successor")
         else _("The role is vacant."),
+    )
+
+
+def correct_office(request: Request, public_id: str) -> HttpResponse:
+    """Correct the title of an office."""
+    require(policies.can_grant_office(request.actor, request.jurisdiction))
+    offices = Office.objects.filter(institution__jurisdiction=request.jurisdiction).select_related("institution")
+    office = get_object_or_404(offices, public_id=public_id)
+    said = _("It changes wherever the site names this role, except in what is signed. The old title stays public.")
+    return answer_form(
+        request,
+        OfficeTitleForm(posted(request), office=office),
+        partial(actions.correct_office, office=office),
+        title=_("Correct the title"),
+        lede=said if office.institution.is_listed else "",
+        back=_offices_link(request),
+        done=_("It was saved."),
     )
 
 
