@@ -72,7 +72,7 @@ def test_nothing_public_leaves_without_its_sign_off_and_nothing_else_is_held(db:
         "front",
     )
     wanted = {f"{kind} {end}" for kind in kinds for end in ("held", "went")}
-    assert wanted | {"went signed", "mail went late", "sign-off withdrawn", "two periods"} <= set(+seen)
+    assert wanted | {"went signed", "mail went late", "news went", "sign-off withdrawn", "two periods"} <= set(+seen)
 
 
 def found_places() -> Any:
@@ -105,6 +105,7 @@ class Game:
         self.listed: dict[int, tuple[int, str, Said]] = {}
         # By address, the mails in line: to what each invites, if it does, and its last day.
         self.queued: dict[str, tuple[Thing | None, date]] = {}
+        self.invited: dict[str, Thing] = {}
         self.posts: dict[Bulletin, Said] = {}
         self.unmailed: list[Bulletin] = []
         self.late: set[str] = set()
@@ -205,6 +206,7 @@ class Game:
         unwritten = list(seating.invitees.filter(invited_on=None).values_list("email", flat=True))
         if self.attempt(thing, thing.said, lambda: send_invitations(seating=seating, **by(self.world))):
             self.queued |= dict.fromkeys(unwritten, (thing, seating.closes_on))
+            self.invited |= dict.fromkeys(unwritten, thing)
         elif seating.registrations.count() < 2:  # whoever asks for a place is answered all the same
             self.queued[register(seating, now(), number)[0].email] = (None, date.max)
 
@@ -281,7 +283,12 @@ class Game:
         """Let the worker run: exactly the mails that may leave do, each once."""
         worker.drain()
         self.check_posters_mail()
-        left = Counter(one.to[0] for one in mail.outbox)
+        news = [one for one in mail.outbox if one.to[0] in self.invited and "Algo cambió" in one.subject]
+        for one in news:
+            thing = self.invited[one.to[0]]
+            assert not ("no aparta" in one.body and self.oracle.stops(thing.row.urn, thing.said))
+            self.seen["news went"] += 1
+        left = Counter(one.to[0] for one in mail.outbox if one not in news)
         mail.outbox.clear()
         assert {one for one in left if one.startswith("invitada")} <= self.queued.keys()
         for address, (thing, last) in list(self.queued.items()):

@@ -23,6 +23,7 @@ from tequio.kit import clock
 from tequio.kit.policy import Denied
 from tequio.people import actions as people
 from tequio.people.queries import InstitutionNames
+from tequio.people.tests.worlds_electoral import period
 from tequio.training.demo import TELLERS
 from tequio.training.invitations import actions, imports, queries
 from tequio.training.invitations.queries import Mapped
@@ -182,3 +183,17 @@ def test_the_demo_seats_49_people_of_13_institutions_at_7_tables(world: Any, at:
     came = count_attendance(world.workshop.gathering)
     assert (came.total, len(came.institutions) + len(came.others)) == (49, 13)
     assert [one.size for one in read_room(world.workshop).tables] == [7] * 7
+
+
+def test_news_of_a_workshop_do_not_bring_an_invitation_that_an_electoral_period_holds(world: Any, at: datetime) -> None:
+    bring(world, pasted=f"Núñez, a@mapa.example, {world.institutions.culture.name}", profile=UT)
+    drain()
+    actions.send_invitations(seating=world.seating, **world.by)
+    actions.tell_invitees(seating=world.seating, news="changed", **world.by)
+    period(world, at, at.date(), at.date())
+    drain()
+    assert [one.subject for one in mail.outbox if one.to == ["a@mapa.example"]] == []
+
+    with clock.frozen(at + timedelta(days=2)):
+        drain()
+    assert len([one for one in mail.outbox if one.to == ["a@mapa.example"]]) == 2

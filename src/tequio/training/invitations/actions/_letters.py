@@ -38,6 +38,6 @@ def mail_invitee(invitee_id: int, is_reminder: bool, news: str = "") -> None:
             template="training/mail/invitation",
             context=context,
             place=place,
-            promotes=None if news else (place.urn, gathering.urn),
+            promotes=(place.urn, gathering.urn) if is_open else None,  # news invite too, while one can register
         )
     )
