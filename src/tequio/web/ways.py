@@ -40,9 +40,12 @@ class Way:
     address: str
     may: Callable[[Any, Any], Any] = _everybody
     ids: Sequence[str] = ("public_id",)
+    obstacle: Callable[[Any], Any] = lambda _thing: ""  # why it cannot be done now: said in place of the link
 
     def link(self, place: Any, row: Any = None) -> Link:
         """Return the link from a list, or from one of its rows."""
+        if said := self.obstacle(row or place):
+            return Link(said, "")
         here = [attrgetter(one)(row) for one in self.ids] if row else []
         return Link(self.text, reverse(self.address, args=[place.slug, *here]))
 

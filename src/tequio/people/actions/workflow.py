@@ -255,16 +255,12 @@ class Workflow(Generic[T]):
 
     @transaction.atomic
     def restore(self, *, item: T, reason: str, actor: Actor, at: datetime) -> T:
-        """Publish again what was withdrawn. Its reason then says why it had been withdrawn, and why it returns."""
+        """Publish again what was withdrawn, and say why."""
         item = self.lock(item)
         require(self.can_request(actor, item, "restore"))
         if item.stands:
             return item
-        with translation.override(settings.LANGUAGE_CODE):  # it is kept, and read by everybody
-            said = _("It had been withdrawn (“%(why)s”) and was published again. Reason: %(reason)s")
-            if not item.why_withdrawn:
-                said = _("It had been withdrawn and was published again. Reason: %(reason)s")
-        told = said % {"why": item.why_withdrawn, "reason": take_reason(reason)}
+        told = self.explain_return(item, take_reason(reason))
         if self.restored:
             item.move_to(item.PUBLISHED, told)
             self.check_return(item, at)
@@ -277,6 +273,14 @@ class Workflow(Generic[T]):
     def asks_reason(self, actor: Actor, item: T) -> bool:
         """Tell whether whoever withdraws it says why. A citizen does not: nobody would review those words."""
         return True
+
+    def explain_return(self, item: T, reason: str) -> str:
+        """Return the reason that is kept of its return, which also says why it had been withdrawn."""
+        with translation.override(settings.LANGUAGE_CODE):  # it is kept, and read by everybody
+            said = _("It had been withdrawn (“%(why)s”) and was published again. Reason: %(reason)s")
+            if not item.why_withdrawn:
+                said = _("It had been withdrawn and was published again. Reason: %(reason)s")
+        return said % {"why": item.why_withdrawn, "reason": reason}
 
     def save_revision(self, item: T, reason: str, revision: int | None, actor: Actor, at: datetime, **known: Any) -> T:
         """Save a locked item that changed, and state it: once it is public, as a correction with its reason."""

@@ -57,14 +57,15 @@ def ask_to_delete(
     then: str,
     goes: Iterable[Any] = (),
     obstacle: str = "",
+    lede: Any = "",
 ) -> HttpResponse:
-    """Ask before a draft is deleted that was never public, naming what goes with it; then go on to another address."""
+    """Ask before a thing is deleted, naming what goes with it; then go on. What has been public needs a `lede`."""
     return answer_form(
         request,
         RefusableForm(posted(request)),
         action,
         title=_("Delete “%(name)s”?") % {"name": name},
-        lede="" if obstacle else _("It was never public. It is deleted in full and cannot be recovered."),
+        lede="" if obstacle else lede or _("It was never public. It is deleted in full and cannot be recovered."),
         obstacle=obstacle,
         goes=SimpleLazyObject(lambda: [] if obstacle else list(goes)),  # only the question needs it
         button=_("Delete it"),
