@@ -324,6 +324,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ("practices.ceremony-set", "set_ceremony"): lambda world, by: rulings.set_ceremony(
         ruling=world.ruling, ceremony=" Otro  foro", ceremony_on=world.ruling.ceremony_on, venue="Patio", **by
     ),
+    ("plans.amendment-rule-set", "set_amendment_rule"): lambda world, by: plans.set_amendment_rule(
+        jurisdiction=world.jurisdiction, rule="cited", reason=str(by["at"]), **by
+    ),
     ("plans.plan-corrected", "change_plan"): _change_plan,
     ("plans.commitment-corrected", "edit_section"): _correct_commitment(
         plans.edit_section, key="text", values={"text": "Otro texto.\r\n"}

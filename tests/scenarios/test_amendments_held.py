@@ -34,6 +34,11 @@ def amend(world: SimpleNamespace, kind: str, leaf: Milestone | None = None, **mo
     )
 
 
+def set_rule(world: SimpleNamespace, rule: str) -> FormRules:
+    by = {"reason": "Lo acordó la mesa.", "actor": world.coordination, "at": MONDAY}
+    return actions.set_amendment_rule(jurisdiction=world.jurisdiction, rule=rule, **by)
+
+
 def accuse(world: SimpleNamespace, pages: int = 0) -> set[tuple[str, str]]:
     keeper.settle(at=MONDAY)
     return {(one["code"], one["field"].rpartition(".")[2]) for one in named(look(world, pages=pages))}
@@ -63,7 +68,10 @@ def test_an_honest_site_is_not_accused(world: SimpleNamespace, has_looked: bool)
     actions.remove_milestone(milestone=worlds.milestone(world.sheet, "Actividad 1.1"), revision=None, **by)
     actions.publish_commitment(commitment=world.sheet, reason="De nuevo.", **by)
     amend(world, "drop", worlds.milestone(world.sheet, "Actividad 1.2"))
-    FormRules.objects.update(amendments="voted")
+    for rule in ("voted", "cited"):
+        set_rule(world, rule)
+    amend(world, "add", world.silent, steps=[NEW], reference="Sesión 5")
+    set_rule(world, "voted")
     amend(world, "drop", world.silent)
     actions.withdraw_amendment(amendment=amend(world, "restore", late), reason="Mejor no.", **by)
     keeper.settle(at=MONDAY)
@@ -112,6 +120,17 @@ def give_time_while_withdrawn(world: SimpleNamespace, patch: Any) -> None:
     actions.publish_commitment(**by)
 
 
+def relax_the_rule_in_secret(world: SimpleNamespace, _patch: Any) -> None:
+    relaxed = edit(set_rule(world, "voted"), amendments="reason")
+    amend(world, "drop", world.silent)
+    relaxed.undo()
+
+
+def hide_that_the_rule_was_relaxed(world: SimpleNamespace, _patch: Any) -> None:
+    *_earlier, rules = (set_rule(world, rule) for rule in ("voted", "reason", "voted"))
+    edit(rules, rule_changes=[rules.rule_changes[0] | {"reason": "Otra."}])
+
+
 def keep_it_out_of_the_headline(world: SimpleNamespace, patch: Any) -> None:
     amend(world, "drop", world.silent)
     patch.setattr(Verdict, "caveat", queries.Caveat())
@@ -129,6 +148,8 @@ def keep_it_out_of_the_headline(world: SimpleNamespace, patch: Any) -> None:
         (give_time_in_silence, {("shape", "was_due")}),
         (name_another_first_end, {("shape", "was_due")}),
         (give_time_while_withdrawn, {("shape", "was_due")}),
+        (relax_the_rule_in_secret, {("shape", "rule")}),
+        (hide_that_the_rule_was_relaxed, {("says", "#"), ("says", "reason")}),
         (keep_it_out_of_the_headline, {("page-says", "caveat")}),
     ],
 )

@@ -15,7 +15,7 @@ from ninja import Field, P, PathEx, Query, Router, Schema
 
 from tequio.kit.actor import SYSTEM
 from tequio.plans.document import commitment_document, plan_document
-from tequio.plans.models import ActionPlan, Commitment, Party, Publication, PublicReview
+from tequio.plans.models import ActionPlan, Commitment, FormRules, Party, Publication, PublicReview
 from tequio.plans.queries import (
     commitments_visible_to,
     plans_visible_to,
@@ -23,7 +23,7 @@ from tequio.plans.queries import (
     review_address,
     versions_of_public_texts,
 )
-from tequio.plans.vocab import PublicationKind, Section
+from tequio.plans.vocab import AmendmentRule, PublicationKind, Section
 from tequio.record import queries as record
 from tequio.web.api import (
     ID,
@@ -137,6 +137,25 @@ class ReviewOut(Schema):
     sha256: str = Field(description="Fingerprint of the text, which the record cites")
 
 
+class AmendmentRuleOut(Schema):
+    """Who approves amendments of commitments in a place that ever changed it."""
+
+    id: str = Field(description="Place in the list: what `after` takes")
+    jurisdiction: str = Field(description="Of which place (urn)")
+    url: str = Field(description="Its page for people")
+    entry: Newest | None = Field(description="The newest entry of the record about that place")
+    rule: AmendmentRule = Field(description="The rule in force")
+    changes: list[dict[str, str]] = Field(
+        description="Each change, oldest first: `at` (UTC), the rule that `was`, the new `rule`, and the `reason`"
+    )
+
+
+class Numbered(Paging):
+    """From where."""
+
+    after: str = Field("", pattern=r"^[0-9]{0,18}$", description="Go on after the row of this id")
+
+
 class Plans(Paging):
     """Which plans."""
 
@@ -216,6 +235,13 @@ def versions(request: HttpRequest, response: HttpResponse, asked: Query[Versions
 def reviews(request: HttpRequest, response: HttpResponse, asked: Query[Paging]) -> Any:
     """List the drafts that were opened to public review, the oldest first."""
     return page_by_id(request, response, public_reviews(), asked, lambda rows: _describe_reviews(request, rows))
+
+
+@router.get("/amendment-rules", response=Listed[AmendmentRuleOut], summary="Who approves", url_name="amendment_rules")
+def amendment_rules(request: HttpRequest, response: HttpResponse, asked: Query[Numbered]) -> Any:
+    """List the places that changed who approves amendments of commitments, with each change and its reason."""
+    found = FormRules.objects.exclude(rule_changes=[]).select_related("jurisdiction")
+    return page_by_number(request, response, found, asked, lambda rows: _describe_rules(request, rows))
 
 
 def _read_whole(pk: int) -> Commitment:
@@ -310,6 +336,21 @@ def _describe_reviews(request: HttpRequest, rows: Sequence[PublicReview]) -> lis
             number=one.publication.number,
             sha256=one.publication.sha256,
             **{name: getattr(one, name) for name in ("opens_on", "closes_on", "reason", "shortenings")},
+        )
+        for one in rows
+    ]
+
+
+def _describe_rules(request: HttpRequest, rows: Sequence[FormRules]) -> list[AmendmentRuleOut]:
+    told = newest_by_subject(request, record.newest_of(one.jurisdiction.urn for one in rows))
+    return [
+        AmendmentRuleOut(
+            id=str(one.pk),
+            jurisdiction=one.jurisdiction.urn,
+            url=request.build_absolute_uri(reverse("tracking:plans", args=[one.jurisdiction.slug])),
+            entry=told.get(one.jurisdiction.urn),
+            rule=AmendmentRule(one.amendments),
+            changes=one.rule_changes,
         )
         for one in rows
     ]

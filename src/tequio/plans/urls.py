@@ -69,6 +69,7 @@ urlpatterns: list[URLPattern] = [
     path("<slug:jurisdiction>/planes/nuevo/", plans.open_plan, name="open_plan"),
     path("<slug:jurisdiction>/planes/revision/", reviews.review_rules, name="review_rules"),
     path("<slug:jurisdiction>/planes/fichas/", plain.form_rules, name="form_rules"),
+    path("<slug:jurisdiction>/planes/modificaciones/", amendments.amendment_rule, name="amendment_rule"),
     _private_path("planes", "revision/", reviews.open_plan_review, "open_plan_review"),
     _private_path("compromisos", "revision/", reviews.open_review, "open_review"),
     _private_path("revisiones", "prolongar/", reviews.extend_review, "extend_review"),

@@ -15,6 +15,7 @@ from itertools import chain, count, takewhile
 from typing import Any
 
 from tequio.kit.month import Precision, last_day
+from tequio.kit.shown import NOWHERE
 from tequio.kit.tongue import Phrase
 from tequio.kit.tongue import gettext_noop as _
 from tequio.replay.fold import Fold, Thing, Word
@@ -24,6 +25,7 @@ from tequio.tlog.remote import Unreachable
 
 LIST = "commitment-amendments"
 _FROZEN = ("weight", "target", "key_action")
+_RULES = ("reason", "cited", "voted")  # each asks for more than the one before
 _END = ("end", "precision")
 _Text = Mapping[str, Any]
 # Which field of which thing differs, what follows from the record, and what the text says.
@@ -91,6 +93,7 @@ def _find_flaws(fold: Fold, thing: Thing, first: _Text, text: _Text) -> Iterator
         return
     parts, ends = _read_parts(first), _read_ends(text) | _read_ends(first)
     for index, one in ((index, told[cited]) for index, cited in stated if index > since):
+        yield from _hold_approval(fold, one["id"], index)
         yield from _hold_standing(fold, one, index, {key: ends[key] for key in parts if key in ends})
         parts = {key: said for key, said in parts.items() if key not in one["dropped"]}
         parts |= {key: {"weight": None} for key in one["added"]}
@@ -103,6 +106,15 @@ def _find_flaws(fold: Fold, thing: Thing, first: _Text, text: _Text) -> Iterator
             yield key, "is_owed", key in parts, key in now
         else:
             yield from ((key, name, was, now[key][name]) for name, was in parts[key].items() if was != now[key][name])
+
+
+def _hold_approval(fold: Fold, amendment: str, index: int) -> Iterator[Flaw]:
+    """Yield the approval that its place asked for when an amendment was made, if the amendment states a lesser one."""
+    said = {one.field: one.value for one in fold.words(NOWHERE, amendment)}
+    words = fold.words("amendment-rules", said["place"])
+    rules = [(one.index, one.value) for one in words if one.field.endswith("rule") and one.index < index]
+    if rules and _RULES.index(said["rule"]) < _RULES.index(asked := max(rules)[1]):
+        yield "", "rule", asked, said["rule"]
 
 
 def _hold_standing(fold: Fold, amendment: _Text, index: int, ends: Mapping[str, str | None]) -> Iterator[Flaw]:

@@ -17,6 +17,7 @@ _JSON = ("{", "[")
 # By list: what it holds, and what one of its rows is called.
 _LISTS = {
     "allies": (_("allies"), _("ally “%(name)s”")),
+    "amendment-rules": (_("rules of who approves amendments"), _("rule of who approves amendments in “%(name)s”")),
     "answers": (_("answers"), _("answer to “%(name)s”")),
     "appearances": (_("appearances in the media"), _("appearance “%(name)s”")),
     "applications": (_("applications to calls"), _("application “%(name)s”")),
@@ -135,6 +136,7 @@ _FIELDS = {
     "caveat": _("what its headline says of amendments"),
     "is_owed": _("whether it is owed"),
     "corrections": _("corrections"),
+    "rule": _("who approves an amendment"),
     "shortenings": _("times that it was shortened"),
     "was_due": _("last day before an amendment gave it more time"),
     "was_late": _("whether it was overdue when it was amended"),

@@ -99,7 +99,7 @@ def test_a_body_works_on_a_public_commitment_of_its_place(w):
 
 
 def test_an_amendment_of_a_commitment_waits_for_its_vote(w, client):
-    plans.change_form_rules(jurisdiction=w.jurisdiction, default_form="", is_strict=True, amendments="voted", **w.who)
+    plans.set_amendment_rule(jurisdiction=w.jurisdiction, rule="voted", reason="Lo acordó la mesa.", **w.who)
     leaf = plan_worlds.milestone(w.lab, "Informe")
     made = plans.amend_commitment(commitment=w.lab, kind="drop", milestone=leaf, reason="Sobra.", **w.who)
     enact = reverse("plans:enact_amendment", args=[w.jurisdiction.slug, made.public_id])

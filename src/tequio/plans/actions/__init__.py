@@ -1,6 +1,6 @@
 """Every change to plans and commitments, one function per sentence of the manual."""
 
-from tequio.plans.actions.amendments import amend_commitment, enact_amendment, withdraw_amendment
+from tequio.plans.actions.amendments import amend_commitment, enact_amendment, set_amendment_rule, withdraw_amendment
 from tequio.plans.actions.commitments import (
     accept_limit,
     change_author,

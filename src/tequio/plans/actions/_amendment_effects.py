@@ -22,13 +22,19 @@ from tequio.plans import events, words
 from tequio.plans.actions._publication import publish_text, read_text, record_change, refuse_forged_text
 from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.actions.parties import replace_parties
-from tequio.plans.models import Amendment, Commitment, KeyAction, Means, Milestone
-from tequio.plans.queries.amendments import OpenSteps, amendment_rule_of, find_open_steps
+from tequio.plans.models import Amendment, Commitment, FormRules, KeyAction, Means, Milestone
+from tequio.plans.queries.amendments import OpenSteps, find_open_steps
 from tequio.plans.vocab import AmendmentKind, AmendmentRule, AmendmentState, PublicationKind, Section, State
 from tequio.record.actions import record
 
 _Said = Mapping[str, Any]
 _WHOLE = 100_000  # in thousandths of a per cent, as the column holds them
+
+
+def lock_amendment_rule(commitment: Commitment) -> str:
+    """Return who approves its amendments, which stays so until this one is stated: the monitor compares both facts."""
+    rules = FormRules.objects.select_for_update().filter(jurisdiction=commitment.plan.jurisdiction_id)
+    return rules.values_list("amendments", flat=True).first() or AmendmentRule.REASON
 
 
 def apply_amendment(amendment: Amendment, *, actor: Actor, at: datetime) -> None:
@@ -69,7 +75,7 @@ def record_edit(
         published = json.loads(last.document)
         has_moved = any(published[name] != json_value(getattr(commitment, name)) for name in ("end", "precision"))
         is_later = has_moved and _note_extension(commitment, published, read_text(commitment))
-        if is_later and amendment_rule_of(commitment) != AmendmentRule.REASON:
+        if is_later and lock_amendment_rule(commitment) != AmendmentRule.REASON:
             says = _(
                 "Here only a session can give a commitment more time. Leave its end as it was; then, once it is "
                 "public, choose “Amend its milestones” on its page and add the milestone that ends later."

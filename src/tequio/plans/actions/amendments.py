@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
-from datetime import datetime
+from datetime import UTC, datetime
 from decimal import Decimal
 from typing import Any
 
@@ -20,11 +20,18 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import length, tidy
 from tequio.kit.when import When
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer
-from tequio.plans import checks, events, policies, queries
-from tequio.plans.actions._amendment_effects import apply_amendment, describe_asked, name_amendment, publish_amendment
+from tequio.plans import checks, events, policies
+from tequio.plans.actions._amendment_effects import (
+    apply_amendment,
+    describe_asked,
+    lock_amendment_rule,
+    name_amendment,
+    publish_amendment,
+)
 from tequio.plans.actions._publication import lock_commitment
-from tequio.plans.models import Amendment, Commitment, Milestone
+from tequio.plans.models import Amendment, Commitment, FormRules, Milestone
 from tequio.plans.queries.moves import LONGEST_REFERENCE
 from tequio.plans.vocab import AmendmentKind, AmendmentRule, AmendmentState
 from tequio.record.actions import record
@@ -56,7 +63,7 @@ def amend_commitment(
     commitment = lock_commitment(commitment, None)
     leaf = reload_row(Milestone.with_dropped.filter(commitment=commitment), milestone.pk) if milestone else None
     require(policies.can_amend_commitment(actor, commitment, kind, leaf))
-    rule, office = queries.amendment_rule_of(commitment), actor.office if isinstance(actor, Officer) else None
+    rule, office = lock_amendment_rule(commitment), actor.office if isinstance(actor, Officer) else None
     made = Amendment(commitment=commitment, kind=kind, milestone=leaf, office=office, at=at)
     made.asked = json_value(_take_asked(made, steps, weights or {}))
     made.reason = take_reason(reason)
@@ -96,6 +103,23 @@ def withdraw_amendment(*, amendment: Amendment, reason: str, actor: Actor, at: d
     amendment.save()
     record(events.AmendmentWithdrawn(**name_amendment(amendment), why=hash_text(amendment.answer)), actor=actor, at=at)
     return amendment
+
+
+@transaction.atomic
+def set_amendment_rule(*, jurisdiction: Jurisdiction, rule: str, reason: str, actor: Actor, at: datetime) -> FormRules:
+    """Say in public who approves amendments in a place from now on, and why. Raises Refused without a reason."""
+    require(policies.can_manage_plans(actor, jurisdiction))
+    if rule not in AmendmentRule.values:
+        raise Refused("rule", _("Choose one of the options."))
+    rules, _is_new = FormRules.objects.select_for_update().get_or_create(jurisdiction=jurisdiction)
+    if rules.amendments == rule:
+        return rules
+    was, why, urn = rules.amendments, take_reason(reason), jurisdiction.urn
+    rules.amendments = rule
+    rules.rule_changes.append({"at": at.astimezone(UTC).isoformat(), "was": was, "rule": rule, "reason": why})
+    rules.save()
+    record(events.AmendmentRuleSet(tenant=urn, subject=urn, was=was, rule=rule, why=hash_text(why)), actor=actor, at=at)
+    return rules
 
 
 def _lock_amendment(amendment: Amendment) -> Amendment:

@@ -14,7 +14,6 @@ from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
 from tequio.plans import events, policies
 from tequio.plans.models import FormRules, Template, Term
-from tequio.plans.vocab import AmendmentRule
 from tequio.record import queries as record_queries
 from tequio.record.actions import audit
 
@@ -63,22 +62,20 @@ def load_reference(*, actor: Actor, at: datetime) -> int:
 
 @transaction.atomic
 def change_form_rules(
-    *, jurisdiction: Jurisdiction, default_form: str, is_strict: bool, amendments: str = "", actor: Actor, at: datetime
+    *, jurisdiction: Jurisdiction, default_form: str, is_strict: bool, actor: Actor, at: datetime
 ) -> FormRules:
     """Set the form of new commitments in a place, and whether what a form lacks refuses publication.
 
-    With an empty `default_form` people choose each time. `amendments` is who approves these; empty, as before.
-    Raises Refused for a form that does not exist.
+    With an empty `default_form` people choose each time. Raises Refused for a form that does not exist.
     """
     require(policies.can_manage_plans(actor, jurisdiction))
     if default_form and not Template.objects.filter(code=default_form).exists():
         raise Refused("default_form", _("Choose one of the forms."))
     rules, _is_new = FormRules.objects.get_or_create(jurisdiction=jurisdiction)
     after = {"default_form": default_form, "is_strict": is_strict}
-    after |= {"amendments": AmendmentRule(amendments).value} if amendments else {}
     before = {name: getattr(rules, name) for name in after}
-    rules.default_form, rules.is_strict, rules.amendments = default_form, is_strict, amendments or rules.amendments
-    rules.save()
+    rules.default_form, rules.is_strict = default_form, is_strict
+    rules.save(update_fields=list(after))
     urn = jurisdiction.urn
     audit(events.FormRulesChanged(tenant=urn, subject=urn, before=before, after=after), actor=actor, at=at)
     return rules

@@ -1,6 +1,6 @@
 """The facts that this room states."""
 
-from tequio.plans.events.amendments import AmendmentProposed, AmendmentWithdrawn, CommitmentAmended
+from tequio.plans.events.amendments import AmendmentProposed, AmendmentRuleSet, AmendmentWithdrawn, CommitmentAmended
 from tequio.plans.events.commitments import (
     CommitmentCorrected,
     CommitmentDrafted,

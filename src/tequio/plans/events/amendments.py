@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any, ClassVar
+
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
-from tequio.kit.shown import SUBJECT, Shown, Sources, actor, at, just
+from tequio.kit.shown import NOWHERE, SUBJECT, Plus, Shown, Sources, actor, at, just, tenant
 from tequio.kit.topic import Topic
 from tequio.plans.events.commitments import CommitmentCorrected
+from tequio.plans.vocab import AmendmentRule
 
 _LIST = "commitment-amendments"
 _KEY: Sources = {"urn": "amendment"}
@@ -58,6 +62,7 @@ class CommitmentAmended(Fact):
             cites={**_CITED, "changes": "changes", "reference": "reference"},
         ),
         Shown(_LIST, key=_KEY, when=lambda body: body["data"]["rule"] != "voted", says={"at": at, "office": actor}),
+        Shown(NOWHERE, key=_KEY, says={"rule": "rule", "place": tenant}),  # for replay/amendments.py
     )
 
     amendment: str
@@ -81,4 +86,32 @@ class AmendmentWithdrawn(Fact):
     shown = (Shown(_LIST, key=_KEY, says={"state": just("withdrawn"), "decided_at": at}, cites={"answer": "why"}),)
 
     amendment: str
+    why: str
+
+
+class AmendmentRuleSet(Fact):
+    """A place asks another approval of amendments than it did. `why` is the SHA-256 of the reason."""
+
+    name = "plans.amendment-rule-set"
+    topic = Topic.PROMISES
+    sentence = _("%(actor)s changed who approves amendments of commitments. Before: “%(was)s”. Now: “%(rule)s”.")
+    labels: ClassVar[Mapping[str, Mapping[str, Any]]] = dict.fromkeys(("was", "rule"), dict(AmendmentRule.choices))
+    shown = (
+        Shown(
+            "amendment-rules",
+            key={"jurisdiction": tenant},
+            is_listed=True,
+            says={
+                "rule": "rule",
+                "changes.#": Plus(1),
+                "changes.last.at": at,
+                "changes.last.was": "was",
+                "changes.last.rule": "rule",
+            },
+            cites={"changes.last.reason": "why"},
+        ),
+    )
+
+    was: str
+    rule: str
     why: str

@@ -171,3 +171,15 @@ def build_amendment_form(
 
 def _target_field(label: Any, *, required: bool = False) -> NumberField:
     return NumberField(label=label, max_digits=14, decimal_places=2, min_value=0, required=required)
+
+
+class AmendmentRuleForm(Plain):
+    """Who approves amendments from now on, and why."""
+
+    rule = forms.ChoiceField(
+        label=_("Who approves an amendment"),
+        help_text=_("Adding, splitting or dropping a milestone of a published commitment, or changing its weights."),
+        choices=AmendmentRule.choices,
+        widget=forms.RadioSelect,
+    )
+    reason = reason_field()

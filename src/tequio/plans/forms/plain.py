@@ -20,7 +20,7 @@ from tequio.plans.forms.fields import Plain, ReasonForm, clean_dates
 from tequio.plans.forms.rows import MORE, MOST_ROWS, NamedRow, Row, build_rows
 from tequio.plans.forms.steps import StepRow
 from tequio.plans.models import Commitment, Milestone, Party, Template
-from tequio.plans.vocab import DATES, AmendmentRule, State
+from tequio.plans.vocab import DATES, State
 from tequio.web.fields import WhenField
 
 
@@ -180,19 +180,12 @@ class FormRulesForm(Plain):
         help_text=_("Otherwise what a form lacks is a warning, and the public reads “Not stated.” there."),
         required=False,
     )
-    amendments = forms.ChoiceField(
-        label=_("Who approves an amendment"),
-        help_text=_("Adding, splitting or dropping a milestone of a published commitment, or changing its weights."),
-        choices=AmendmentRule.choices,
-        widget=forms.RadioSelect,
-        required=False,
-    )
 
     def __init__(self, data: QueryDict | None, *, templates: Iterable[Template], initial: dict[str, Any]) -> None:
         super().__init__(data, initial=initial)
         field: Any = self.fields["default_form"]
         field.choices = [*((one.code, one.label) for one in templates), ("", _("Ask each time"))]
-        field.is_needed = self.fields["amendments"].is_needed = True  # type: ignore[attr-defined]
+        field.is_needed = True
 
 
 def _lock_dates(form: forms.Form, leaf: Milestone) -> None:

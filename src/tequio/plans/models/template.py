@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, datetime
 from typing import Any
 
 from django.db import models
@@ -68,12 +68,23 @@ class FormRules(models.Model):
     amendments = models.CharField(
         max_length=6, choices=AmendmentRule.choices, default=AmendmentRule.REASON, db_default=AmendmentRule.REASON
     )
+    # Each time that this changed, oldest first: `at`, the rule that `was`, the new `rule`, and the `reason`.
+    rule_changes = models.JSONField(default=list, blank=True)
 
     class Meta:
         verbose_name_plural = "form rules"
 
     def __str__(self) -> str:
         return self.default_form
+
+    @property
+    def changes_in_words(self) -> list[tuple[datetime, str, str, str]]:
+        """The changes of who approves amendments, newest first: when, from which rule to which, and why."""
+        words = dict(AmendmentRule.choices)
+        return [
+            (datetime.fromisoformat(one["at"]), str(words[one["was"]]), str(words[one["rule"]]), one["reason"])
+            for one in reversed(self.rule_changes)
+        ]
 
 
 class TermQuerySet(models.QuerySet["Term"]):

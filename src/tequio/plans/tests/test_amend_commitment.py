@@ -9,6 +9,7 @@ from fractions import Fraction
 
 import pytest
 from django.db import connection
+from django.urls import reverse
 from django.utils import translation
 
 from tequio.kit import approval
@@ -208,3 +209,23 @@ def test_and_neither_that_nor_a_move_signs_what_was_forged_in_the_database(world
     with pytest.raises(Refused, match="outside the site"):
         amend(world, at, "drop", "Reglas")
     assert world.lab.publications.count() == 1
+
+
+def test_and_whoever_relaxes_the_rule_for_a_moment_does_so_in_public(world, at, client):
+    url, name = reverse("plans:amendment_rule", args=[world.jurisdiction.slug]), "plans.amendment-rule-set"
+    client.force_login(world.coordination.user)
+    assert client.post(url, {"rule": "voted", "reason": "Lo acordó la mesa."}).status_code == 302
+    assert client.post(url, {"rule": "reason", "reason": " "}).status_code == 422
+    client.post(reverse("plans:form_rules", args=[world.jurisdiction.slug]), {"amendments": "reason"})
+    assert FormRules.objects.get(jurisdiction=world.jurisdiction).amendments == "voted"
+
+    client.post(url, {"rule": "reason", "reason": "No hay quórum."})
+    made = amend(world, at, "drop", "Informe")
+    client.post(url, {"rule": "voted", "reason": "Ya hay quórum."})
+
+    client.logout()
+    shown = client.get(made.get_absolute_url()).text
+    assert all(one in shown for one in ("Lo acordó la mesa.", "No hay quórum.", "Ya hay quórum."))
+    stated = [one.stated.data for one in entries_of(world.jurisdiction.urn).filter(type=name)]
+    assert len(stated) == 3
+    assert {"was": "voted", "rule": "reason", "why": hash_text("No hay quórum.")} in stated

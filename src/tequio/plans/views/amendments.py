@@ -8,7 +8,7 @@ from typing import Any
 
 from django.db.models import prefetch_related_objects
 from django.http import HttpResponse
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -19,7 +19,7 @@ from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.plans import actions, policies, queries
-from tequio.plans.forms.amendments import build_amendment_form
+from tequio.plans.forms.amendments import AmendmentRuleForm, build_amendment_form
 from tequio.plans.forms.fields import ReasonForm
 from tequio.plans.models import Amendment, Commitment, Milestone
 from tequio.plans.views.asked import commitment_of
@@ -52,6 +52,7 @@ def amendments(request: Request, public_id: str, slug: str) -> HttpResponse:
         "plans/amendments.html",
         commitment=found,
         rule=queries.amendment_rule_of(found),
+        rule_changes=queries.form_rules_of(found.plan.jurisdiction).changes_in_words,
         **(_offer_amendments(request.actor, found) if may_amend else {}),
         beside=queries.compare_promises(found),
         rows=list(_describe_amendments(request.actor, found)),
@@ -110,6 +111,22 @@ def withdraw_amendment(request: Request, public_id: str) -> HttpResponse:
         button=_("Withdraw the proposal"),
         back=_link_back(found.commitment),
         done=_("The proposal was withdrawn. The milestones stay as they were."),
+    )
+
+
+def amendment_rule(request: Request) -> HttpResponse:
+    """Change who approves amendments here, with a public reason."""
+    place = request.jurisdiction
+    require(policies.can_manage_plans(request.actor, place))
+    return answer_form(
+        request,
+        AmendmentRuleForm(posted(request), initial={"rule": queries.form_rules_of(place).amendments}),
+        partial(actions.set_amendment_rule, jurisdiction=place),
+        title=_("Who approves an amendment"),
+        lede=_("Each change of this rule stays in the public record, and beside the amendments of every commitment."),
+        back=Link(_("Plans"), reverse("tracking:plans", args=[place.slug])),
+        done=_("It was saved."),
+        then=lambda _rules: redirect("plans:amendment_rule", place.slug),
     )
 
 

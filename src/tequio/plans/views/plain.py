@@ -62,13 +62,14 @@ def form_rules(request: Request) -> HttpResponse:
     place = request.jurisdiction
     require(policies.can_manage_plans(request.actor, place))
     rules = queries.form_rules_of(place)
-    initial = {"default_form": rules.default_form, "is_strict": rules.is_strict, "amendments": rules.amendments}
+    initial = {"default_form": rules.default_form, "is_strict": rules.is_strict}
     return answer_form(
         request,
         FormRulesForm(posted(request), templates=queries.templates(), initial=initial),
         partial(actions.change_form_rules, jurisdiction=place),
         title=_("How commitments are written here"),
         lede=_("The other forms stay on offer, and commitments that exist keep theirs."),
+        links=[Link(_("Who approves an amendment"), reverse("plans:amendment_rule", args=[place.slug]))],
         back=Link(_("Plans"), reverse("tracking:plans", args=[place.slug])),
         done=_("It was saved."),
         then=lambda _rules: redirect("plans:form_rules", place.slug),
