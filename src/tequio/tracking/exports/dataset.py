@@ -59,7 +59,7 @@ _COMMITMENT_FIELDS = (
         "Pasos vencidos sin informe; parte de steps_late",
         "Overdue steps without a report; part of steps_late",
     ),
-    column("caveat", "text", "Qué modificaciones matizan cómo va", "Which amendments qualify how it stands"),
+    tables.AMENDED_FIELDS[0],
 )
 _PARTY_FIELDS = (
     _COMMITMENT,

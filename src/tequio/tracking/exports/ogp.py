@@ -11,6 +11,7 @@ from django.utils.text import Truncator
 from tequio.kit.dictionary import column
 from tequio.plans.models import Commitment, Party
 from tequio.plans.vocab import Scheme
+from tequio.tracking.exports.tables import AMENDED_FIELDS, describe_amended
 from tequio.tracking.queries.answering import choose_leads
 from tequio.tracking.queries.inherited import recall_succeeded
 from tequio.tracking.queries.tracks import Side, Tracks
@@ -85,6 +86,7 @@ OGP_FIELDS = (
         "Did it open government, as the IRM says; empty: not recorded here",
     ),
     column("SDG", "text", "Objetivos y metas de desarrollo sostenible, separados por ;", "SDG goals and targets, by ;"),
+    *AMENDED_FIELDS,
 )
 # A workbook for the Partnership keeps its names of the columns; the one for people translates them.
 OGP_WORKBOOK = tuple(replace(one, heading=None) for one in OGP_FIELDS)
@@ -139,6 +141,7 @@ def _ogp_record(one: Commitment, irm: Side, years: dict[int, int], base: str) ->
         "Completion (Progress Report)": _COMPLETION[said.completion] if said else "",
         "Did It Open Government (Overall)": _OPENED.get(said.opened, "") if said else "",
         "SDG": "; ".join(str(link) for link in one.sdgs.all()),
+        **describe_amended(one),
     }
 
 

@@ -8,8 +8,11 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from tequio.evidence.vocab import EvidenceKind
-from tequio.kit import share
+from tequio.kit import share, urn
 from tequio.kit.dictionary import Field, column
+from tequio.plans.models import Commitment
+from tequio.plans.queries import read_caveat, write_caveat
+from tequio.plans.vocab import AmendmentKind
 from tequio.tracking.models import StatusChange
 from tequio.tracking.queries import CommitmentProgress, LeafRow, LineDetail
 from tequio.tracking.vocab import LATE_UNREPORTED, LATE_UNREPORTED_FIELD, STANDING_CODES, UNREPORTED, Cause
@@ -32,6 +35,17 @@ def _describe_kinds(name: str, es: str, en: str) -> Field:
     return column(name, "text", es, en, tell=tell)
 
 
+# The last columns of every table in which a commitment would look better without them.
+AMENDED_FIELDS = (
+    column("caveat", "text", "Qué modificaciones matizan cómo va", "Which amendments qualify how it stands"),
+    column(
+        "dropped_milestones",
+        "text",
+        "Hitos que una modificación quitó del compromiso y ya no cuentan: identificadores separados por ;",
+        "Milestones that an amendment dropped from the commitment, and that no longer count: ids split by ;",
+        heading=("Hitos que se quitaron", "Dropped milestones"),
+    ),
+)
 MILESTONE_FIELDS = (
     column("plan", "id", "Identificador del plan", "Plan's id"),
     column("commitment", "id", "Identificador del compromiso", "Commitment's id"),
@@ -117,6 +131,7 @@ MILESTONE_FIELDS = (
     ),
     column("inherited_from", "text", "Quién respondía antes de una sucesión", "Who answered before a succession"),
     LATE_UNREPORTED_FIELD,
+    *AMENDED_FIELDS,
 )
 
 _FRACTION = "fraction"
@@ -216,6 +231,7 @@ PROGRESS_FIELDS = (
         "Commitment: sum of adds_…; plan: plain mean of its commitments; rounded once, at the end, half up",
         heading=("Fórmula", "Formula"),
     ),
+    *AMENDED_FIELDS,
 )
 CHANGE_FIELDS = (
     column("at", "datetime", "Cuándo se reportó (UTC)", "When it was reported (UTC)"),
@@ -285,6 +301,16 @@ def progress(
     return [_progress_record(one, detail, pieces) for one in measured for detail in one.details]
 
 
+def describe_amended(commitment: Commitment) -> Record:
+    """Return the AMENDED_FIELDS of a commitment. A milestone that was split goes on counting, in its parts."""
+    gone: list[str] = []
+    for one in commitment.amended:
+        gone = [key for key in gone if key not in one["added"]]
+        gone += () if one["kind"] == AmendmentKind.SPLIT else one["dropped"]
+    ids = (name.id for name in map(urn.parse, gone) if name.kind == "milestone")
+    return {"caveat": write_caveat(read_caveat(commitment.amended)), "dropped_milestones": "; ".join(ids)}
+
+
 def _milestone_record(row: LeafRow) -> Record:
     leaf = row.milestone
     return {
@@ -328,6 +354,7 @@ def _milestone_record(row: LeafRow) -> Record:
         "counts_for": "; ".join(one.name for one in row.counts_for),
         "inherited_from": "; ".join(one.former.name for one in row.turns),
         "is_late_unreported": row.is_late_unreported,
+        **describe_amended(leaf.commitment),
     }
 
 
@@ -361,4 +388,5 @@ def _progress_record(measured: CommitmentProgress, detail: LineDetail, evidence:
         "adds_verified": share.fraction_text(line.adds_verified),
         "adds_unknown": share.fraction_text(line.adds_unknown),
         "formula": FORMULA,
+        **describe_amended(measured.commitment),
     }

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import csv
+import io
 import re
 from datetime import UTC, date, datetime
 from decimal import Decimal
@@ -228,6 +230,22 @@ def test_institutions_the_sums_of_all_places_and_files_do_not_lose_the_caveat(st
     figures = f"{story.lab.plan.get_absolute_url()}avance/"
     for url in (story.culture.get_absolute_url(), figures, reverse("portal:late_file", args=["csv"])):
         assert "Se le quitó un paso pendiente." in client_of(None).get(url).getvalue().decode()
+
+
+@pytest.mark.parametrize("name", ["avance.csv", "hitos.csv", "ogp.csv"])
+def test_the_tables_of_a_plan_end_in_what_was_dropped(story, client_of, name):
+    def read_ends():
+        table = client_of(None).get(story.lab.plan.get_absolute_url() + name).content.decode("utf-8-sig")
+        heading, *rows = csv.reader(io.StringIO(table))
+        assert heading[-2:] == ["caveat", "dropped_milestones"]
+        return {(story.lab.public_id in " ".join(row), *row[-2:]) for row in rows}
+
+    assert read_ends() == {(True, "", ""), (False, "", "")}
+    amend(story, "drop", story.last)
+    assert read_ends() == {(True, "Se le quitó un paso pendiente.", story.last.public_id), (False, "", "")}
+    amend(story, "restore", story.last)
+    amend(story, "split", story.silent, steps=[{"title": "A"}, {"title": "B"}])
+    assert {one[2] for one in read_ends()} == {""}
 
 
 def add_a_later_step(story, by):
