@@ -79,6 +79,7 @@ from tequio.plans.queries.tables import shares_of
 from tequio.plans.queries.texts import (
     documents_open_to,
     documents_waiting,
+    explain_absence,
     is_public,
     public_since,
     publication_behind,

@@ -5,13 +5,18 @@ from __future__ import annotations
 from datetime import date, datetime
 
 from django.db.models import Case, Q, QuerySet, When
+from django.http import Http404
+from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
+from tequio.plans.events import CommitmentWithdrawn
 from tequio.plans.models import ActionPlan, Commitment, ImportedDocument, Publication, Template, Term
 from tequio.plans.queries.reviews import is_review_public
 from tequio.plans.vocab import PLAIN, PublicationKind, State
+from tequio.record import queries as record
+from tequio.web.problems import Gone
 
 
 def publications_of(thing: ActionPlan | Commitment) -> QuerySet[Publication]:
@@ -24,6 +29,23 @@ def public_since(thing: ActionPlan | Commitment) -> datetime | None:
     plan = thing if isinstance(thing, ActionPlan) else thing.plan
     published = publications_of(thing).filter(kind=PublicationKind.PUBLISHED)
     return published.values_list("at", flat=True).first() if thing.is_published and plan.is_published else None
+
+
+def explain_absence(place: Jurisdiction, **lookup: str) -> Gone | Http404:
+    """Return what to raise for a commitment that somebody may not see, which `lookup` names.
+
+    Of one that was withdrawn from a public plan: when and why, and nothing else.
+    """
+    gone = Commitment.objects.filter(
+        state=State.WITHDRAWN, plan__state=State.PUBLISHED, plan__jurisdiction=place, **lookup
+    )
+    withdrawals = Publication.objects.filter(kind=PublicationKind.WITHDRAWN, commitment__in=gone)
+    last = withdrawals.select_related("commitment__plan__jurisdiction").order_by("-number").first()
+    if last is None or last.commitment is None:
+        return Http404()
+    entry = record.feed().filter(subject=last.commitment.urn, type=CommitmentWithdrawn.name).order_by("-pk").first()
+    told = {"reason": last.reason, "on": place.day_of(last.at), "plan": last.commitment.plan}
+    return Gone("plans/withdrawn.html", _("This commitment was withdrawn"), last.reason, entry=entry, **told)
 
 
 def versions_of_public_texts() -> QuerySet[Publication]:

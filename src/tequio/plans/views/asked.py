@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from django.db.models import QuerySet
 from django.shortcuts import get_object_or_404
 
 from tequio.kit.policy import require
@@ -18,14 +19,14 @@ def plan_of(request: Request, public_id: str) -> ActionPlan:
 
 
 def commitment_of(request: Request, public_id: str) -> Commitment:
-    """Return a commitment of this place; 404 for whom it does not exist."""
-    return get_object_or_404(queries.commitments_of(request.jurisdiction, request.actor), public_id=public_id)
+    """Return a commitment of this place; 410 if it was withdrawn, 404 for whom it does not exist."""
+    return _find_commitment(request, queries.commitments_of(request.jurisdiction, request.actor), public_id)
 
 
 def sheet_of(request: Request, public_id: str) -> Commitment:
     """Return a commitment with all that its form shows."""
     visible = queries.with_sheet(queries.commitments_of(request.jurisdiction, request.actor))
-    return get_object_or_404(visible, public_id=public_id)
+    return _find_commitment(request, visible, public_id)
 
 
 def editable_commitment(request: Request, public_id: str) -> Commitment:
@@ -39,3 +40,9 @@ def editable_commitment(request: Request, public_id: str) -> Commitment:
 def directory_of(request: Request) -> people.InstitutionNames:
     """Return the institutions of this place by every way in which they are written."""
     return people.InstitutionNames(request.jurisdiction)
+
+
+def _find_commitment(request: Request, visible: QuerySet[Commitment], public_id: str) -> Commitment:
+    for found in visible.filter(public_id=public_id).order_by():
+        return found
+    raise queries.explain_absence(request.jurisdiction, public_id=public_id)

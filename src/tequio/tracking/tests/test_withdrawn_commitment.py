@@ -10,6 +10,7 @@ from django.test import Client
 from django.urls import reverse
 
 from tequio.plans import actions
+from tequio.plans.models import Milestone
 from tequio.plans.tests import worlds
 from tequio.record import queries as record
 
@@ -36,9 +37,23 @@ def test_it_is_gone_with_its_day_its_reason_and_its_entry(world: SimpleNamespace
     assert client.get(world.lab.get_absolute_url()).status_code == 200
 
 
+@pytest.mark.postgres
+def test_its_inner_pages_give_the_same_notice(world: SimpleNamespace, client: Client) -> None:
+    leaf, dropped = worlds.milestone(world.lab, "Convenios"), worlds.milestone(world.lab, "Informe")
+    Milestone.objects.filter(pk=dropped.pk).update(is_dropped=True)
+    tails = ("evidencia/", "avance/", "hitos.csv", "ficha/", "versiones/", "versiones/1/", "modificaciones/")
+    inner = [world.lab.get_absolute_url() + tail for tail in tails]
+
+    for url in (*inner, leaf.get_absolute_url(), f"{leaf.get_absolute_url()}fechas/", dropped.get_absolute_url()):
+        gone = client.get(url)
+        assert (gone.status_code, "Se capturó dos veces." in gone.text) == (410, True), url
+        assert [one for one in (world.lab.title, leaf.title) if one in gone.text] == []
+
+
 def test_nothing_is_said_of_a_draft_or_while_its_plan_is_not_public(world: SimpleNamespace, client: Client) -> None:
     draft = worlds.lab(world, world.plan, world.by["at"], title="Un borrador")
-    assert client.get(draft.get_absolute_url()).status_code == 404
+    for url in (draft.get_absolute_url(), worlds.milestone(draft, "Informe").get_absolute_url()):
+        assert client.get(url).status_code == 404
 
     actions.withdraw_plan(plan=world.plan, reason="Se rehace.", **world.by)
 

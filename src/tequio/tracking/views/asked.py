@@ -18,12 +18,8 @@ from tequio.kit.ids import PUBLIC_ID
 from tequio.kit.prepared import prepared
 from tequio.people.queries import Officer, Request, Visitor
 from tequio.plans import queries as plan_queries
-from tequio.plans.events import CommitmentWithdrawn
-from tequio.plans.models import ActionPlan, Commitment, Milestone, Publication
-from tequio.plans.vocab import PublicationKind, State
-from tequio.record import queries as record
+from tequio.plans.models import ActionPlan, Commitment, Milestone
 from tequio.web.forms import RefusableForm
-from tequio.web.problems import Gone
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
 
@@ -44,31 +40,15 @@ def _select_public_plan(public_id: str, place: int) -> QuerySet[ActionPlan]:
 
 
 def commitment_of(request: Request, public_id: str) -> Commitment:
-    """Return a commitment of this place; 404 for whom it does not exist."""
-    if not isinstance(request.actor, Officer):
-        for found in _select_public(public_id, request.jurisdiction.pk):
-            return found
-        raise Http404
-    return get_object_or_404(plan_queries.commitments_of(request.jurisdiction, request.actor), public_id=public_id)
-
-
-def commitment_or_gone(request: Request, public_id: str) -> Commitment:
-    """Return the same; of one that was withdrawn from a public plan, raise Gone with when and why, and nothing else."""
-    try:
-        return commitment_of(request, public_id)
-    except Http404:
-        withdrawals = Publication.objects.select_related("commitment__plan__jurisdiction").filter(
-            kind=PublicationKind.WITHDRAWN,
-            commitment__public_id=public_id,
-            commitment__state=State.WITHDRAWN,
-            commitment__plan__state=State.PUBLISHED,
-            commitment__plan__jurisdiction=request.jurisdiction,
-        )
-        if not ((last := withdrawals.first()) and last.commitment):
-            raise
-    entry = record.feed().filter(subject=last.commitment.urn, type=CommitmentWithdrawn.name).order_by("-pk").first()
-    told = {"reason": last.reason, "on": request.jurisdiction.day_of(last.at), "plan": last.commitment.plan}
-    raise Gone("tracking/withdrawn.html", _("This commitment was withdrawn"), last.reason, entry=entry, **told)
+    """Return a commitment of this place; 410 if it was withdrawn, 404 for whom it does not exist."""
+    place = request.jurisdiction
+    if isinstance(request.actor, Officer):
+        visible = plan_queries.commitments_of(place, request.actor).filter(public_id=public_id).order_by()
+    else:
+        visible = _select_public(public_id, place.pk)
+    for found in visible:
+        return found
+    raise plan_queries.explain_absence(place, public_id=public_id)
 
 
 @prepared
@@ -77,11 +57,13 @@ def _select_public(public_id: str, place: int) -> QuerySet[Commitment]:
 
 
 def milestone_of(request: Request, public_id: str) -> Milestone:
-    """Return a milestone of this place; 404 for whom it does not exist."""
+    """Return a milestone of this place; 410 if its commitment was withdrawn, 404 for whom it does not exist."""
     visible = plan_queries.milestones_visible_to(request.actor, with_dropped=True).select_related(
         "overlaps__commitment__plan__jurisdiction"
     )
-    return get_object_or_404(visible.filter(commitment__plan__jurisdiction=request.jurisdiction), public_id=public_id)
+    for found in visible.filter(commitment__plan__jurisdiction=request.jurisdiction, public_id=public_id).order_by():
+        return found
+    raise plan_queries.explain_absence(request.jurisdiction, milestones__public_id=public_id)
 
 
 def warn_of_personal_data(request: Request, piece: Piece) -> None:

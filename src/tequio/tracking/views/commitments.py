@@ -23,7 +23,7 @@ from tequio.record import queries as record
 from tequio.tracking import gantt, queries
 from tequio.tracking.forms import EvidenceSearch, HorizonSearch
 from tequio.tracking.queries.evidence import CITED_DATASET, photographs_of
-from tequio.tracking.views.asked import commitment_of, commitment_or_gone
+from tequio.tracking.views.asked import commitment_of
 from tequio.tracking.views.drawing import gantt_bars, gantt_words
 from tequio.tracking.views.steps import make_calendar
 from tequio.web.page import canonical, page, sharing
@@ -33,7 +33,7 @@ PER_PAGE = 24
 
 def commitment(request: Request, public_id: str, slug: str) -> HttpResponse:
     """Show a commitment to a citizen: whether it was kept and who answers, then its calendar, then the rest."""
-    found = commitment_or_gone(request, public_id)
+    found = commitment_of(request, public_id)
     if moved := canonical(request, found, slug):
         return moved
     at = clock.now()
