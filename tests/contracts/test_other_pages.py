@@ -7,7 +7,7 @@ from types import SimpleNamespace
 import pytest
 from django.test import Client
 
-from tequio.catalogue.actions import withdraw_dataset
+from tequio.catalogue.actions import WORKFLOW
 from tests.standing import AT
 
 pytestmark = [pytest.mark.django_db, pytest.mark.one_database]
@@ -59,7 +59,7 @@ def test_every_way_to_a_dataset_answers_a_script_alike(standing: SimpleNamespace
         assert [ask(url, "OPTIONS"), *held, ask(url, "DELETE")] == [204, 304, 412, 405], url
         assert ask(url, if_unmodified_since="Sat, 01 Jan 2000 00:00:00 GMT") == 200, url
         assert ask(url.replace(known, "0" * 10)) == 404, url
-    withdraw_dataset(dataset=standing.layer, reason="Se repite.", actor=standing.coordination, at=AT)
+    WORKFLOW.withdraw(item=standing.layer, reason="Se repite.", actor=standing.coordination, at=AT)
     assert {ask(url) for url in below} == {410}
 
 

@@ -97,8 +97,8 @@ def _mend_slips(world: SimpleNamespace, at: datetime) -> None:
     """Bring a dataset back, withdraw the report of an event, reopen a diagnosis, and correct a sent response."""
     by: dict[str, Any] = {"actor": world.coordination, "at": at}
     why = by | {"reason": "Fue un error."}
-    gone = shelving.withdraw_dataset(dataset=catalogue.published(world, at, shelves.rows("Mimo"), title="Giras"), **why)
-    shelving.restore_dataset(dataset=gone, **why)
+    gone = shelving.WORKFLOW.withdraw(item=catalogue.published(world, at, shelves.rows("Mimo"), title="Giras"), **why)
+    shelving.WORKFLOW.restore(item=gone, **why)
     meeting.withdraw_report(gathering=events.report(events.session(world, at, on=date(2023, 5, 1)), world, at), **why)
     area = diagnoses.asking(world, at)
     diagnoses.answer(area.recipients.earliest("pk"), at)

@@ -77,7 +77,7 @@ def test_what_happens_honestly_meanwhile_accuses_nobody(world: Any) -> None:
     erase_version(version=first, reason="Tenía un domicilio.", **world.by)
     assert (read_unlike(first), read_unlike(later)) == ("", "")
     assert "asistentes" not in Client().get(later.get_absolute_url()).text
-    actions.withdraw_dataset(dataset=dataset, reason="Se repite.", **world.by)
+    actions.WORKFLOW.withdraw(item=dataset, reason="Se repite.", **world.by)
     assert read_unlike(later) == ""
 
 

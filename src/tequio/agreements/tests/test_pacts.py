@@ -211,7 +211,7 @@ def test_a_promise_is_judged_at_the_frequency_that_was_signed(world: SimpleNames
     assert [one.due for one in duties_of(world.liaison, late)] == [due], "the catalogue agrees, and it is asked once"
     catalogue.change_dataset(dataset=dataset, values={"licence": "odbl-1.0"}, reason="Otra licencia.", **world.by)
     assert judge(pact, at)[0] == "other-licence"
-    catalogue.withdraw_dataset(dataset=dataset, reason="Tenía errores.", **world.by)
+    catalogue.WORKFLOW.withdraw(item=dataset, reason="Tenía errores.", **world.by)
     assert judge(pact, at, 31)[0] == "missing"
 
 

@@ -2,18 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Iterator, Mapping
+from copy import copy
 from datetime import datetime
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
-from django.utils import translation
+from django.db.models import ProtectedError
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import ngettext
 
 from tequio.catalogue.actions.shelving import delete_with_files, lock_dataset, settle_current
 from tequio.catalogue.events import datasets as events
-from tequio.catalogue.models import Dataset, Rules, Series
+from tequio.catalogue.events.versions import VersionPublished
+from tequio.catalogue.models import Dataset, Rules, Series, Version
 from tequio.catalogue.policies import datasets as policies
 from tequio.catalogue.queries.datasets import rules_of
 from tequio.catalogue.queries.texts import write_description
@@ -28,17 +31,90 @@ from tequio.catalogue.vocab import (
 )
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import YES, Decision, Refused, no, require
+from tequio.kit.row import find_holders
 from tequio.kit.text import fold, tidy
 from tequio.people import actions as people
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.actions import Workflow
+from tequio.people.models import Institution, Jurisdiction, refuse_deletion
 from tequio.people.policies import can_manage_institutions
 from tequio.people.queries import Bequest
 from tequio.people.vocab import PriorityGroup
 from tequio.record.actions import audit, record
+from tequio.web.ways import Link
 
 _LINES = ("title", "territory", "unit")
+
+
+class DatasetWorkflow(Workflow[Dataset]):
+    """The life of a dataset. It goes out with its first version, which `publish_version` publishes."""
+
+    model = Dataset
+    drafted, deleted = events.DatasetDrafted, events.DatasetDeleted
+    published, corrected = VersionPublished, events.DatasetCorrected
+    withdrawn, restored = events.DatasetWithdrawn, events.DatasetRestored
+
+    def can_keep(self, actor: Actor, item: Dataset) -> Decision:
+        return policies.can_open_data(actor, item.institution)
+
+    def can_draft(self, actor: Actor, item: Dataset) -> Decision:
+        return YES  # its institution decides, once it has one
+
+    def can_publish(self, actor: Actor, item: Dataset) -> Decision:
+        return no(_("A dataset becomes public with its first version: upload its file."))
+
+    def fill(self, item: Dataset, values: Mapping[str, Any], at: datetime) -> None:
+        item.created_at = item.created_at or at
+        _fill_dataset(item, values)
+
+    def hash_words(self, item: Dataset) -> str:
+        return write_description(item)[1]
+
+    def describe_facts(self, item: Dataset) -> dict[str, Any]:
+        return {"due_on": item.due_on}
+
+    def check_return(self, item: Dataset, at: datetime) -> None:
+        if item.institution.current.ended_on:  # nobody would answer for it
+            raise Refused(None, _("Its institution no longer exists: its successor can describe it anew."))
+
+    def check_unused(self, item: Dataset) -> None:
+        if holders := find_holders(item, but=Version):
+            raise refuse_deletion(ProtectedError("", {one for rows in holders for one in rows[:1]}))
+
+    def list_warnings(self, item: Dataset, step: str) -> Iterator[Any]:
+        if step == "delete":
+            if count := item.versions.count():
+                yield ngettext(
+                    "%(count)s version that was not published", "%(count)s versions that were not published", count
+                ) % {"count": count}
+            yield _("Every file uploaded for it, and its report")
+        elif step == "withdraw":
+            yield _("It leaves the catalogue, and no version can be downloaded until you publish it again.")
+            if item.current:
+                erase = reverse("catalogue:erase_version", args=item.current.address)
+                yield Link(_("Its files stay on the server. If they hold personal data, erase them instead."), erase)
+
+    def prepare(self, item: Dataset, step: str, actor: Actor, at: datetime) -> None:
+        if step == "delete":
+            self.check_unused(item)
+            # The row goes first, too: only then does nothing hold its bytes and its series.
+            delete_with_files([*item.versions.all(), copy(item)], actor=actor, at=at)
+            Series.objects.filter(pk=item.series_id or 0, datasets=None).delete()
+            return
+        item.revision, item.due_on = item.revision + 1, None
+        if step == "restore":
+            _settle_dataset(item, actor, at)
+
+    def save_revision(
+        self, item: Dataset, reason: str, revision: int | None, actor: Actor, at: datetime, **known: Any
+    ) -> Dataset:
+        former = list(Series.objects.filter(datasets=item).values_list("pk", flat=True))
+        _settle_dataset(item, actor, at)
+        Series.objects.filter(pk__in=former, datasets=None).delete()
+        return super().save_revision(item, reason, revision, actor, at, **known)
+
+
+WORKFLOW = DatasetWorkflow()
 
 
 @transaction.atomic
@@ -48,13 +124,8 @@ def draft_dataset(*, institution: Institution, values: Mapping[str, Any], actor:
     `values` are its fields; a title is enough. Its `series` is one of the place, or the title of one, new or not.
     """
     require(policies.can_open_data(actor, institution))
-    place = institution.jurisdiction
-    dataset = Dataset(jurisdiction=place, institution=institution, created_at=at)
-    _fill_dataset(dataset, values)
-    dataset.save()
-    trace = events.DatasetDrafted(tenant=place.urn, subject=dataset.urn, after={"title": dataset.title})
-    audit(trace, actor=actor, at=at)
-    return dataset
+    values = {**values, "institution": institution}
+    return WORKFLOW.draft(jurisdiction=institution.jurisdiction, values=values, actor=actor, at=at)
 
 
 @transaction.atomic
@@ -73,32 +144,10 @@ def change_dataset(
     `values` as in draft_dataset: what they leave out stays. A reason alone changes nothing. Raises Refused if somebody
     else saved since `revision`, or without the reason.
     """
-    dataset = lock_dataset(dataset.pk)
-    require(policies.can_change_dataset(actor, dataset))
-    before, series = write_description(dataset)[1], dataset.series_id
-    if institution and institution.current_id != dataset.institution.current_id:
-        require(policies.can_hand_over_dataset(actor, dataset, institution))
-        dataset.institution = institution
-    _fill_dataset(dataset, values)
-    text = write_description(dataset)[1]
-    if text == before:
-        return dataset
-    if revision not in (None, dataset.revision):
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    if dataset.is_public:
-        dataset.reason = take_reason(reason)
-        people.list_institution(institution=dataset.institution.current, actor=actor, at=at)
-    dataset.revision += 1
-    settle_current(dataset)
-    Series.objects.filter(pk=series or 0, datasets=None).delete()
-    place, urn = dataset.jurisdiction.urn, dataset.urn
-    if dataset.is_public:
-        why = hash_text(dataset.reason)
-        fact = events.DatasetCorrected(tenant=place, subject=urn, text=text, why=why, due_on=dataset.due_on)
-        record(fact, actor=actor, at=at)
-    else:
-        audit(events.DatasetDrafted(tenant=place, subject=urn, after={"title": dataset.title}), actor=actor, at=at)
-    return dataset
+    if institution and institution.current_id != (held := lock_dataset(dataset.pk)).institution.current_id:
+        require(policies.can_hand_over_dataset(actor, held, institution))
+        values = {**values, "institution": institution}
+    return WORKFLOW.change(item=dataset, values=values, reason=reason, revision=revision, actor=actor, at=at)
 
 
 @transaction.atomic
@@ -121,51 +170,6 @@ def pass_on_dataset(*, dataset: Dataset, bequest: Bequest, actor: Actor, at: dat
 
 
 @transaction.atomic
-def delete_dataset(*, dataset: Dataset, actor: Actor, at: datetime) -> None:
-    """Delete a dataset that was never public, with its versions, its files and all that was said about it."""
-    dataset = lock_dataset(dataset.pk)
-    require(policies.can_delete_dataset(actor, dataset))
-    trace = events.DatasetDeleted(tenant=dataset.jurisdiction.urn, subject=dataset.urn, before={"title": dataset.title})
-    delete_with_files([*dataset.versions.all(), dataset], actor=actor, at=at)
-    Series.objects.filter(pk=dataset.series_id or 0, datasets=None).delete()
-    audit(trace, actor=actor, at=at)
-
-
-@transaction.atomic
-def withdraw_dataset(*, dataset: Dataset, reason: str, actor: Actor, at: datetime) -> Dataset:
-    """Take a dataset from the catalogue; its page stays, with the reason. Once more changes nothing."""
-    dataset = lock_dataset(dataset.pk)
-    require(policies.can_open_data(actor, dataset.institution))
-    if dataset.state == State.WITHDRAWN:
-        return dataset
-    require(policies.can_withdraw_dataset(actor, dataset))
-    dataset.state, dataset.reason, dataset.due_on = State.WITHDRAWN, take_reason(reason), None
-    dataset.revision += 1
-    dataset.save()
-    fact = events.DatasetWithdrawn(tenant=dataset.jurisdiction.urn, subject=dataset.urn, why=hash_text(dataset.reason))
-    record(fact, actor=actor, at=at)
-    return dataset
-
-
-@transaction.atomic
-def restore_dataset(*, dataset: Dataset, reason: str, actor: Actor, at: datetime) -> Dataset:
-    """Put a withdrawn dataset back as it was, due when it was. Its page says why it left, and why it is back."""
-    dataset = lock_dataset(dataset.pk)
-    require(policies.can_restore_dataset(actor, dataset))
-    people.list_institution(institution=dataset.institution.current, actor=actor, at=at)
-    told = {"before": dataset.reason, "why": take_reason(reason)}
-    with translation.override(settings.LANGUAGE_CODE):
-        dataset.reason = _("It had been withdrawn (“%(before)s”) and was published again: %(why)s") % told
-    dataset.state = State.PUBLISHED
-    dataset.revision += 1
-    settle_current(dataset)
-    about: dict[str, Any] = {"tenant": dataset.jurisdiction.urn, "subject": dataset.urn, "due_on": dataset.due_on}
-    fact = events.DatasetRestored(**about, text=write_description(dataset)[1], why=hash_text(dataset.reason))
-    record(fact, actor=actor, at=at)
-    return dataset
-
-
-@transaction.atomic
 def set_catalogue_rules(*, jurisdiction: Jurisdiction, most_mb: int, actor: Actor, at: datetime) -> Rules:
     """Decide how large the file of a dataset may be in a place, in megabytes. What was taken before stays."""
     require(policies.can_set_rules(actor, jurisdiction))
@@ -181,9 +185,15 @@ def set_catalogue_rules(*, jurisdiction: Jurisdiction, most_mb: int, actor: Acto
     return rules
 
 
+def _settle_dataset(dataset: Dataset, actor: Actor, at: datetime) -> None:
+    if dataset.is_public:
+        people.list_institution(institution=dataset.institution.current, actor=actor, at=at)
+    settle_current(dataset)
+
+
 def _fill_dataset(dataset: Dataset, values: Mapping[str, Any]) -> None:
     """Give a dataset its words, tidy. Raises Refused for what does not hold together."""
-    if unknown := set(values) - {"series", *DESCRIBING, *INCLUDING}:
+    if unknown := set(values) - {"institution", "series", *DESCRIBING, *INCLUDING}:
         raise TypeError(f"a dataset is not described by {sorted(unknown)}")
     for name in values.keys() - {"series"}:
         value = tidy(values[name]) if isinstance(values[name], str) else values[name]

@@ -7,7 +7,7 @@ from typing import Any
 
 from django.conf import settings
 from django.core.paginator import Paginator
-from django.db.models import F
+from django.db.models import F, Q
 from django.http import Http404, HttpRequest, HttpResponse, QueryDict
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -19,7 +19,7 @@ from tequio.catalogue.finding.queries.searching import Search, provide_index
 from tequio.catalogue.finding.vocab import BEST, INSTITUTION, NEWEST, NO, ORDERS, PER_PAGE, PLACE, WAYS
 from tequio.catalogue.models import Dataset, Series
 from tequio.catalogue.policies.datasets import can_draft_datasets, can_set_rules
-from tequio.catalogue.queries.datasets import datasets_for
+from tequio.catalogue.queries.datasets import datasets_for, kept_datasets
 from tequio.catalogue.queries.places import keeps_catalogue
 from tequio.catalogue.vocab import ALL_PLACES, State
 from tequio.kit import words
@@ -41,7 +41,9 @@ def search_place(request: Request) -> HttpResponse:
     place = request.jurisdiction
     bodies = Institution.objects.listed().filter(jurisdiction=place).values_list("public_id", "name")
     may_draft = can_draft_datasets(request.actor, place)
-    drafts = datasets_for(request.actor, place).filter(state=State.DRAFT).order_by("-pk")
+    own = kept_datasets(request.actor, place).order_by("-pk")
+    newest = own.filter(state=State.DRAFT).values("pk")[:NEWEST_DRAFTS]
+    unlisted = own.filter(Q(pk__in=newest) | Q(state=State.WITHDRAWN)) if may_draft else ()
     return page(
         request,
         "catalogue/finding/datasets.html",
@@ -49,7 +51,8 @@ def search_place(request: Request) -> HttpResponse:
         ways=WAYS,
         may_draft=may_draft,
         may_set_rules=can_set_rules(request.actor, place),
-        drafts=list(drafts[:NEWEST_DRAFTS]) if may_draft else (),
+        drafts=[one for one in unlisted if not one.is_public],
+        withdrawn=[one for one in unlisted if one.is_withdrawn],
     )
 
 

@@ -5,13 +5,12 @@ from __future__ import annotations
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
-from tequio.catalogue.vocab import DEFAULT_MOST_MB, LONGEST_LINE, BySex, Frequency, State, Theme
+from tequio.catalogue.vocab import DEFAULT_MOST_MB, LONGEST_LINE, BySex, Frequency, Theme
 from tequio.files.vocab import LICENCE_URL, OPEN_LICENCES, Licence
 from tequio.kit import ids
 from tequio.kit.route import address_of, make_slug
-from tequio.people.models import Institution, Jurisdiction
+from tequio.people.models import Institution, Jurisdiction, Publishable
 from tequio.people.vocab import PriorityGroup
-from tequio.record import queries as record
 
 
 class Rules(models.Model):
@@ -45,10 +44,11 @@ class Series(models.Model):
         return address_of("catalogue:series", self.jurisdiction.slug, self.public_id)
 
 
-class Dataset(models.Model):
+class Dataset(Publishable):
     """A table that an institution opens (R120). It is public from its first published version on."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    NOUN, ROUTE = "datos", "catalogue:{}"
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="datasets")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="datasets")
     series = models.ForeignKey(Series, on_delete=models.PROTECT, null=True, blank=True, related_name="datasets")
@@ -72,11 +72,6 @@ class Dataset(models.Model):
     # C01, C02: whether it was made with a gender perspective, and the priority groups that it tells of, by their codes.
     has_gender_focus = models.BooleanField(default=False)
     groups = models.JSONField(default=list, blank=True)
-    state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
-    # Why it was withdrawn or last corrected: public.
-    reason = models.TextField(blank=True)
-    # Counts the changes of its words, so that nobody undoes one without seeing it.
-    revision = models.PositiveIntegerField(default=0)
     # The newest version that stands published, when that was, and the last day for the next one.
     current = models.ForeignKey("catalogue.Version", on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     updated_at = models.DateTimeField(null=True, blank=True)
@@ -95,14 +90,6 @@ class Dataset(models.Model):
     @property
     def slug(self) -> str:
         return make_slug(self.title) or "datos"
-
-    @property
-    def urn(self) -> str:
-        return record.urn("dataset", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != State.DRAFT
 
     @property
     def is_open(self) -> bool:

@@ -62,29 +62,6 @@ def can_hand_over_dataset(actor: Actor, dataset: Dataset, institution: Instituti
     return can_change_dataset(actor, dataset) and can_open_data(actor, institution)
 
 
-def can_delete_dataset(actor: Actor, dataset: Dataset) -> Decision:
-    """Delete a draft that was never public."""
-    if dataset.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_open_data(actor, dataset.institution)
-
-
-def can_withdraw_dataset(actor: Actor, dataset: Dataset) -> Decision:
-    """Take it from the catalogue."""
-    if dataset.state != State.PUBLISHED:
-        return no(_("Only a dataset that is in the catalogue can be withdrawn."))
-    return can_open_data(actor, dataset.institution)
-
-
-def can_restore_dataset(actor: Actor, dataset: Dataset) -> Decision:
-    """Put it back in the catalogue, unless its institution has ended: nobody would answer for it."""
-    if dataset.state != State.WITHDRAWN:
-        return no(_("This dataset is not withdrawn."))
-    if dataset.institution.current.ended_on:
-        return no(_("Its institution no longer exists: its successor can describe it anew."))
-    return can_open_data(actor, dataset.institution)
-
-
 def can_discard_version(actor: Actor, version: Version) -> Decision:
     """Delete a version that was never public, also of a dataset that was withdrawn."""
     if version.is_public:

@@ -76,6 +76,12 @@ def datasets_for(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Dataset]:
     return found if coordinates(actor, jurisdiction) else found.filter(public | of_own_institution(actor))
 
 
+def kept_datasets(actor: Actor, jurisdiction: Jurisdiction) -> QuerySet[Dataset]:
+    """Return the datasets of a place on which an actor works."""
+    found = datasets().filter(jurisdiction=jurisdiction)
+    return found if coordinates(actor, jurisdiction) else found.filter(of_own_institution(actor))
+
+
 def public_versions() -> QuerySet[Version]:
     """Return the versions that have a public page, also those that were withdrawn or erased."""
     found = Version.objects.select_related("dataset__jurisdiction", "dataset__institution")

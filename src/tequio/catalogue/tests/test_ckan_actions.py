@@ -303,6 +303,6 @@ def test_only_what_is_public_leaves_and_only_while_it_is(world: SimpleNamespace)
     erase_version(version=dataset.current, reason="Tenía datos personales.", **world.by)
     assert refuse("datastore_search", id=table)[0] == refuse("resource_show", id=table)[0] == 404
     assert call("package_show", id=dataset.public_id)["resources"] == find(fq="res_format:CSV") == []
-    actions.withdraw_dataset(dataset=dataset, reason="Se repite.", **world.by)
+    actions.WORKFLOW.withdraw(item=dataset, reason="Se repite.", **world.by)
     assert refuse("package_show", id=dataset.public_id) == (403, "Authorization Error")
     assert call("package_list") == []

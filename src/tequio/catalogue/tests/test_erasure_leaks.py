@@ -16,7 +16,7 @@ from django.db import connection
 from django.test import Client
 from django.urls import reverse
 
-from tequio.catalogue.actions.datasets import draft_dataset, withdraw_dataset
+from tequio.catalogue.actions.datasets import WORKFLOW, draft_dataset
 from tequio.catalogue.actions.versions import publish_version, withdraw_version
 from tequio.catalogue.ckan import names
 from tequio.catalogue.ckan.vocab import TABLE
@@ -141,7 +141,7 @@ def test_no_program_gets_the_rows_of_a_map_that_was_taken_back(
     elif way == "version withdrawn":
         withdraw_version(version=leak, reason="No.", **world.by)
     else:
-        withdraw_dataset(dataset=leak.dataset, reason="No.", **world.by)
+        WORKFLOW.withdraw(item=leak.dataset, reason="No.", **world.by)
 
     for url in (*giving, *describing):
         answer = Client().get(url, follow=True)

@@ -16,7 +16,7 @@ from django.test import Client
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tequio.catalogue.actions.datasets import withdraw_dataset
+from tequio.catalogue.actions.datasets import WORKFLOW
 from tequio.catalogue.actions.versions import withdraw_version
 from tequio.catalogue.erasure.actions import erase_version
 from tequio.catalogue.explorer import answering, vocab
@@ -130,14 +130,14 @@ def test_a_wrong_question_is_told_what_to_do(world: SimpleNamespace, client: Cli
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("action", [withdraw_version, withdraw_dataset, erase_version])
+@pytest.mark.parametrize("action", [withdraw_version, WORKFLOW.withdraw, erase_version])
 def test_nothing_that_was_kept_answers_for_what_was_taken_back(world: SimpleNamespace, at: datetime, action) -> None:
     urls = [f"{world.url}{one}?agrupar=tema" for one in ("tabla/", "tabla.json", "respuesta.csv")]
     before = [Client().get(one) for one in urls]
     assert all("Salud" in b"".join(one).decode() for one in before)
 
     # Nothing runs after the commit, as on another host: its copies and its memory are as they were.
-    which = {"dataset": world.version.dataset} if action is withdraw_dataset else {"version": world.version}
+    which = {"item": world.version.dataset} if action == WORKFLOW.withdraw else {"version": world.version}
     action(**which, reason="Traía datos personales.", actor=world.liaison, at=at)
 
     for url in urls:

@@ -9,7 +9,7 @@ from typing import Any
 import pytest
 from django.test import Client
 
-from tequio.catalogue.actions.datasets import withdraw_dataset
+from tequio.catalogue.actions.datasets import WORKFLOW
 from tequio.catalogue.models import Version
 from tequio.catalogue.tests import worlds
 from tequio.catalogue.tests.test_explorer_pages import Page
@@ -77,7 +77,7 @@ def test_only_an_address_of_the_web_is_a_link_and_only_rows_that_stand_have_a_pa
     assert (read_cells(first)["infografia"], first.tree.xpath("//main//dd/a[@rel]")) == ("javascript:alert(1)", [])
     assert [one.read("//main//a[@class='btn plain']") for one in (first, last)] == [["Siguiente"], ["Anterior"]]
     assert [Client().get(address.format(n)).status_code for n in (0, 7, 10**9)] == [404] * 3
-    withdraw_dataset(dataset=dataset, reason="Tenía un error.", actor=world.liaison, at=at)
+    WORKFLOW.withdraw(item=dataset, reason="Tenía un error.", actor=world.liaison, at=at)
     assert Client().get(address.format(1)).status_code == 410
 
 

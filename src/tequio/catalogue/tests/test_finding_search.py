@@ -15,7 +15,7 @@ from django.test import Client
 from django.test.utils import CaptureQueriesContext
 from django.urls import reverse
 
-from tequio.catalogue.actions.datasets import change_dataset, withdraw_dataset
+from tequio.catalogue.actions.datasets import WORKFLOW, change_dataset
 from tequio.catalogue.actions.versions import describe_columns
 from tequio.catalogue.finding.queries.index import Entry, Index, Words
 from tequio.catalogue.finding.queries.lists import datasets_to_update
@@ -105,7 +105,7 @@ def test_the_next_search_knows_each_change(world: SimpleNamespace) -> None:
     assert find(q="pregunta") == ["Preguntas"]
     worlds.publish(world, world.schools, AT, "sombra\n1\n2\n")
     assert (find(q="sombra"), find(q="altura")) == ([SCHOOLS], [])
-    withdraw_dataset(dataset=world.schools, **by)
+    WORKFLOW.withdraw(item=world.schools, **by)
     assert (find(), count_facets()["Secretaría de Cultura"]) == (["Preguntas"], 1)
 
 
@@ -123,7 +123,7 @@ def test_a_page_of_many_costs_the_queries_of_a_page_of_few(world: SimpleNamespac
     Dataset.objects.bulk_create(
         Dataset(title=f"Información {one}", state="published", updated_at=AT, **alike) for one in range(600)
     )
-    withdraw_dataset(dataset=world.schools, reason="Se repite.", actor=world.liaison, at=AT)
+    WORKFLOW.withdraw(item=world.schools, reason="Se repite.", actor=world.liaison, at=AT)
 
     assert [count_queries(one) for one in ("/nl/datos/", "/datos/catalogo/")] == few
     assert find(q="informacion", sort="title", page=2) == [f"Información {one}" for one in range(20, 40)]

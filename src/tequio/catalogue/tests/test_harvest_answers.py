@@ -96,7 +96,7 @@ def test_a_withdrawal_during_a_harvest_hides_no_other_dataset(world: SimpleNames
     following = Client().get("/catalog.jsonld").json()["hydra:view"]["hydra:next"]["@id"]
     token = ask(LISTED).find(".//{*}resumptionToken")
 
-    actions.withdraw_dataset(dataset=three[0], reason="Se repite.", **world.by)
+    actions.WORKFLOW.withdraw(item=three[0], reason="Se repite.", **world.by)
 
     rest = [one.urn for one in three[1:]]
     assert walk(following) == gather(f"verb=ListRecords&resumptionToken={token.text}") == rest

@@ -68,7 +68,7 @@ def test_the_last_change_moves_with_all_that_a_harvester_would_miss(world: Simpl
         (people.merge_institutions, {"kept": body, "merged": twin, "actor": world.coordination}, [2, 1]),
         (actions.withdraw_version, {"version": second, **why}, [1]),
         (erase_version, {"version": first, **why}, []),
-        (actions.withdraw_dataset, {"dataset": dataset, **why}, []),
+        (actions.WORKFLOW.withdraw, {"item": dataset, **why}, []),
     ]
     for change, said, numbers in changes:
         at += timedelta(minutes=1)

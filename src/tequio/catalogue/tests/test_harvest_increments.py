@@ -53,7 +53,7 @@ def test_no_change_is_missed(settings: Any, tmp_path: Path) -> None:
         partial(people.merge_institutions, kept=b, merged=a),
         partial(people.merge_institutions, kept=c, merged=b),
         lambda **by: people.part_institutions(merge=Merge.objects.latest("pk"), **by),
-        partial(actions.withdraw_dataset, dataset=dataset, **why),
+        partial(actions.WORKFLOW.withdraw, item=dataset, **why),
     ]
     held = harvest_records(began)
     for step, change in enumerate(changes):

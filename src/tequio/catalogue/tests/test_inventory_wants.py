@@ -12,7 +12,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from tequio.catalogue.actions.datasets import withdraw_dataset
+from tequio.catalogue.actions.datasets import WORKFLOW
 from tequio.catalogue.inventory import actions, queries
 from tequio.catalogue.inventory.models import Holding, Support, Want
 from tequio.catalogue.tests import worlds
@@ -172,7 +172,7 @@ def test_the_institution_promises_and_then_opens(world: SimpleNamespace, at: dat
     assert "Aquí están." in shown
     assert "apoyar/" not in shown
     assert owed_by(world.liaison, at) == []
-    withdraw_dataset(dataset=dataset, reason="Tenía errores.", actor=world.liaison, at=at)
+    WORKFLOW.withdraw(item=dataset, reason="Tenía errores.", actor=world.liaison, at=at)
     assert standing_of(want) == "taken-back"
 
 

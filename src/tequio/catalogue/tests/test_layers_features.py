@@ -14,7 +14,7 @@ from django.urls import reverse
 from hypothesis import given
 from hypothesis import strategies as st
 
-from tequio.catalogue.actions import withdraw_dataset, withdraw_version
+from tequio.catalogue.actions import WORKFLOW, withdraw_version
 from tequio.catalogue.erasure.actions import erase_version
 from tequio.catalogue.layers import queries
 from tequio.catalogue.layers.exports import features
@@ -238,7 +238,7 @@ def test_only_what_is_public_is_offered(client, world, at, wells, how, django_ca
             erase_version(version=version, reason="Tenía datos personales.", **who)
         assert not copies_folder(version).exists()
     elif how == "withdrawn":
-        withdraw_dataset(dataset=wells, reason="Ya no se produce.", **who)
+        WORKFLOW.withdraw(item=wells, reason="Ya no se produce.", **who)
     elif how == "unused":
         choose_parts(jurisdiction=world.jurisdiction, used=[], **who)
     else:

@@ -15,7 +15,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
-from tequio.catalogue.actions.datasets import delete_dataset
+from tequio.catalogue.actions.datasets import WORKFLOW
 from tequio.catalogue.planning import actions, queries
 from tequio.catalogue.planning.models import PublicationPlan
 from tequio.catalogue.planning.slots import list_plan_duties
@@ -134,7 +134,7 @@ def test_a_planned_dataset_is_begun_in_private_and_keeps_its_line_when_published
     assert actions.begin_dataset(plan=plan, line=line, **by) == dataset
     for address in (plan.get_absolute_url(), f"{PLANS}{plan.public_id}/conjuntos.csv", "/api/v1/publication-plans"):
         assert dataset.public_id not in browser().get(address).text
-    delete_dataset(dataset=dataset, **by)
+    WORKFLOW.delete(item=dataset, **by)
     values = {"title": line.title, "due_on": line.due_on, "frequency": "annual", "dataset": worlds.draft(world, AT)}
     actions.save_line(plan=plan, line=line, values=values, **by)
     assert keeping(plan) == {line.title: "pending"}

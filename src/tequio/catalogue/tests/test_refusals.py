@@ -157,7 +157,7 @@ def test_a_step_of_the_route_needs_a_name_and_is_not_changed_once_removed(world,
 def test_an_upload_has_no_report_before_its_check_and_goes_with_its_dataset(world, at) -> None:
     upload = send_file(world, worlds.draft(world, at), at)
     assert world.browser.get(locate("upload_report", upload.dataset, upload.public_id)).status_code == 404
-    actions.delete_dataset(dataset=upload.dataset, **world.by)
+    actions.WORKFLOW.delete(item=upload.dataset, **world.by)
     with denied("dataset was deleted"):
         uploads.cancel_upload(upload=upload, **world.by)
 

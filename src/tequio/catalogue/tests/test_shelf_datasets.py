@@ -110,7 +110,7 @@ def test_a_series_is_one_however_it_is_typed_and_goes_with_its_last_draft(world:
 
     actions.change_dataset(dataset=one, values={"series": ""}, **world.by)
     assert Series.objects.count() == 1
-    actions.delete_dataset(dataset=other, **world.by)
+    actions.WORKFLOW.delete(item=other, **world.by)
     assert Series.objects.count() == 0
 
 

@@ -19,21 +19,21 @@ from tests.refusals import denied
 def test_it_returns_as_it_was_and_says_that_it_was_gone(settings: Any, tmp_path: Any, at: Any, client: Any) -> None:
     nl = worlds_shelf.keep_apart(settings, tmp_path, at)
     dataset = worlds.published(nl, at, worlds_shelf.rows("Cine"), frequency="monthly")
-    url, rows = reverse("catalogue:restore", args=["nl", dataset.public_id]), dataset.versions.get().get_absolute_url()
-    with denied("not withdrawn"):
-        actions.restore_dataset(dataset=dataset, reason="Nada.", **nl.by)
-    actions.withdraw_dataset(dataset=dataset, reason="Se repite.", **nl.by)
+    url, rows = reverse("catalogue:publish", args=["nl", dataset.public_id]), dataset.versions.get().get_absolute_url()
+    with denied("Only what was withdrawn"):
+        actions.WORKFLOW.restore(item=worlds.draft(nl, at), reason="Nada.", **nl.by)
+    actions.WORKFLOW.withdraw(item=dataset, reason="Se repite.", **nl.by)
     assert url in nl.browser.get(dataset.get_absolute_url()).text
     assert url not in client.get(dataset.get_absolute_url()).text
     assert client.get(f"{rows}datos.csv").status_code == 410
 
     nl.browser.post(url, {"reason": "Era el otro."})
 
-    back = Dataset.objects.get()
+    back = Dataset.objects.get(pk=dataset.pk)
     assert (back.state, back.due_on, hold_against_record(back, back.current).unlike) == (
         "published",
         dataset.due_on,
         [],
     )
-    assert "Estuvo retirado («Se repite.») y se volvió a publicar: Era el otro." in client.get(rows).text
+    assert "(«Se repite.») y se volvió a publicar. Motivo: Era el otro." in client.get(rows).text
     assert client.get(f"{rows}datos.csv").status_code == 200

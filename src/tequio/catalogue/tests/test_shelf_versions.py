@@ -97,7 +97,7 @@ def test_withdrawals_are_stated_once_and_leave_the_newest_version_that_stands(nl
     assert_has(list_facts(dataset)[-1], number=3, current=2, due_on="2023-06-18")
     assert hold_against_record(dataset, third).unlike == []
     for _twice in range(2):
-        actions.withdraw_dataset(dataset=dataset, reason="Sobra.", **nl.by)
+        actions.WORKFLOW.withdraw(item=dataset, reason="Sobra.", **nl.by)
     assert_saved(dataset, state="withdrawn", reason="Sobra.", due_on=None, revision=1)
     signed = hold_against_record(dataset, second)
     assert (signed.unlike, signed.entry.stated.data["number"], len(list_facts(dataset))) == ([], 2, 5)
@@ -156,7 +156,7 @@ def test_what_is_done_with_a_version_follows_its_standing(nl, policy, standings,
 def test_only_a_draft_is_deleted_with_its_bytes_and_only_a_published_dataset_withdrawn(nl):
     draft, *others = add_decoys(nl)
     public = add_dataset(nl.culture)
-    for policy, allowed in ((policies.can_delete_dataset, draft), (policies.can_withdraw_dataset, public)):
+    for policy, allowed in ((actions.WORKFLOW.can_delete, draft), (actions.WORKFLOW.can_withdraw, public)):
         assert [one for one in (draft, *others, public) if policy(nl.liaison, one)] == [allowed]
         assert not policy(nl.other_liaison, allowed)
     assert not policies.can_draft_datasets(nl.stranger, nl.jurisdiction)
@@ -166,7 +166,7 @@ def test_only_a_draft_is_deleted_with_its_bytes_and_only_a_published_dataset_wit
     add_upload(draft, "waiting", blob=sent)
     series = Series.objects.create(jurisdiction=nl.jurisdiction, title="Foros")
     Dataset.objects.update(series=series)
-    actions.delete_dataset(dataset=draft, **nl.by)
+    actions.WORKFLOW.delete(item=draft, **nl.by)
     assert (Blob.objects.count(), Dataset.objects.count()) == (0, 3)
 
 

@@ -41,7 +41,7 @@ def take_back(world: SimpleNamespace, at: datetime) -> None:
     world.shelved, world.shelved_column = dataset, first.columns.get(name="asistentes")
     world.shelved_csv = second.distributions.get(shape="csv").blob
     gone = worlds.published(world, at, rows("Teatro"), title="Temporada")
-    world.dataset_withdrawn = actions.withdraw_dataset(dataset=gone, reason="Se repite en otro.", **by)
+    world.dataset_withdrawn = actions.WORKFLOW.withdraw(item=gone, reason="Se repite en otro.", **by)
 
 
 def keep_apart(settings: Any, folder: Path, at: datetime) -> SimpleNamespace:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
 from functools import partial
 from typing import Any
 
@@ -12,7 +11,6 @@ from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
 
 from tequio.catalogue import actions
@@ -31,8 +29,11 @@ from tequio.people.queries import Officer, Request
 from tequio.web.downloads import answer_file
 from tequio.web.forms import WithdrawalForm, posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
+
+PAGES = WorkflowPages(actions.WORKFLOW, find_dataset, lambda request, public_id: link_catalogue(request).url)
 
 
 @login_required
@@ -71,48 +72,6 @@ def change_dataset(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-def delete_dataset(request: Request, public_id: str) -> HttpResponse:
-    """Delete a dataset that was never public, after asking."""
-    dataset = find_dataset(request, public_id)
-    require(policies.can_delete_dataset(request.actor, dataset))
-    count = dataset.versions.count()
-    waiting = ngettext("%(count)s version that was not published", "%(count)s versions that were not published", count)
-    goes = [*([waiting % {"count": count}] if count else []), _("Every file uploaded for it, and its report")]
-    delete, then = partial(actions.delete_dataset, dataset=dataset), link_catalogue(request).url
-    return ask_to_delete(request, delete, name=dataset, goes=goes, back=link_thing(dataset), then=then)
-
-
-@login_required
-def withdraw_dataset(request: Request, public_id: str) -> HttpResponse:
-    """Take a dataset from the catalogue."""
-    dataset = find_dataset(request, public_id)
-    require(policies.can_withdraw_dataset(request.actor, dataset))
-    warnings = [Link(_("It leaves the catalogue, and no version can be downloaded until you publish it again."), "")]
-    if dataset.current:
-        erase = reverse("catalogue:erase_version", args=dataset.current.address)
-        warnings.append(Link(_("Its files stay on the server. If they hold personal data, erase them instead."), erase))
-    action, done = partial(actions.withdraw_dataset, dataset=dataset), _("It was withdrawn, and its page says why.")
-    return _ask_reason(request, action, dataset, title=_("Withdraw the dataset"), warnings=warnings, done=done)
-
-
-@login_required
-def restore_dataset(request: Request, public_id: str) -> HttpResponse:
-    """Put a withdrawn dataset back in the catalogue."""
-    dataset = find_dataset(request, public_id)
-    require(policies.can_restore_dataset(request.actor, dataset))
-    return answer_form(
-        request,
-        WithdrawalForm(posted(request)),
-        partial(actions.restore_dataset, dataset=dataset),
-        title=_("Publish “%(name)s” again?") % {"name": dataset},
-        lede=_("It returns as it was. The public record keeps that it was withdrawn."),
-        button=_("Publish again"),
-        back=link_thing(dataset),
-        done=_("Everybody can read it now."),
-    )
-
-
-@login_required
 def withdraw_version(request: Request, public_id: str, number: str) -> HttpResponse:
     """Stop serving one version."""
     version = find_version(request, public_id, number)
@@ -129,7 +88,9 @@ def withdraw_version(request: Request, public_id: str, number: str) -> HttpRespo
     ]
     action, done = partial(actions.withdraw_version, version=version), _("It was withdrawn, and its page says why.")
     title = _("Withdraw version %(number)s") % {"number": version.number}
-    return _ask_reason(request, action, version.dataset, title=title, warnings=warnings, done=done)
+    form, back = WithdrawalForm(posted(request)), link_thing(version.dataset)
+    told: dict[str, Any] = {"lede": version.dataset, "warnings": warnings, "button": title, "is_danger": True}
+    return answer_form(request, form, action, title=title, back=back, done=done, **told)
 
 
 @login_required
@@ -175,8 +136,3 @@ def _show_form(request: Request, form: DatasetForm, *, title: str, dataset: Data
     known = Series.objects.filter(datasets__in=datasets_for(request.actor, request.jurisdiction)).distinct()
     back = link_thing(dataset) if dataset else link_catalogue(request)
     return page(request, "catalogue/describe.html", form=form, title=title, dataset=dataset, back=back, known=known)
-
-
-def _ask_reason(request: Request, action: Callable[..., Any], dataset: Dataset, **told: Any) -> HttpResponse:
-    form, back = WithdrawalForm(posted(request)), link_thing(dataset)
-    return answer_form(request, form, action, lede=dataset, button=told["title"], is_danger=True, back=back, **told)

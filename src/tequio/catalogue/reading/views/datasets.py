@@ -21,6 +21,7 @@ from tequio.catalogue.reading.queries import versions
 from tequio.catalogue.reading.queries.columns import read_first_rows, sketch_columns
 from tequio.catalogue.usage.queries import describe_use
 from tequio.catalogue.views.asked import find_dataset, find_version
+from tequio.catalogue.views.datasets import PAGES
 from tequio.catalogue.vocab import Standing, State
 from tequio.kit.clock import now, today
 from tequio.people.queries import Request
@@ -83,7 +84,7 @@ def _answer_summary(request: Request, dataset: Dataset, version: Version | None,
         citations=find_citations(dataset),
         use=describe_use(dataset, now()) if dataset.is_public else None,
         may=_allow_steps(request, version) if version else {},
-        **_allow_whole(request, dataset),
+        buttons=PAGES.offer(request, dataset),
         **(versions.find_proof(dataset, version) if dataset.is_public else {}),
         **(_tell_rows(version) if version and has_rows(version) else {}),
     )
@@ -104,14 +105,6 @@ def _tell_rows(version: Version) -> dict[str, Any]:
         "citation_rest": citation.removeprefix(version.author.name).removesuffix(f" SHA-256: {version.sha256}"),
         "standards": STANDARDS,
         **versions.offer_files(version, width=width),
-    }
-
-
-def _allow_whole(request: Request, dataset: Dataset) -> dict[str, Any]:
-    return {
-        "may_delete": policies.can_delete_dataset(request.actor, dataset),
-        "may_withdraw": policies.can_withdraw_dataset(request.actor, dataset),
-        "may_restore": policies.can_restore_dataset(request.actor, dataset),
     }
 
 
