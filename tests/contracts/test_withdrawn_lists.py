@@ -42,7 +42,7 @@ def find_list(item: Any, browser: Client) -> str:
     return above(request, **{name: one for name, one in match.kwargs.items() if name != "jurisdiction"})
 
 
-@each(lambda flow: flow.is_restorable and flow.model.__name__ not in {"Work", "PracticeSheet"})
+@each(lambda flow: flow.is_restorable)
 def test_whoever_withdraws_a_thing_finds_it_in_its_list(standing: SimpleNamespace, flow: Workflow) -> None:
     pairs, lost = pair_keepers(standing, flow), []
     assert pairs

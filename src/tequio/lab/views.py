@@ -8,7 +8,7 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
-from django.db.models import Count
+from django.db.models import Count, Q
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -79,7 +79,8 @@ def _describe_shelf(request: Request, shelf: Shelf, counts: dict[str, int]) -> d
 def show_own_works(request: Request) -> HttpResponse:
     """Show what somebody writes; to the coordination, first what waits for it."""
     place = request.jurisdiction
-    own = queries.works_of().filter(queries.written_by(request.actor, place), jurisdiction=place)
+    taken = Q(state=State.WITHDRAWN, is_kept=True) if _reviews(request) else Q()  # it may publish them again
+    own = queries.works_of().filter(queries.written_by(request.actor, place) | taken, jurisdiction=place)
     page_obj = Paginator(own.order_by("state", "-pk"), PER_PAGE).get_page(request.GET.get("page"))
     waiting = Paginator(queries.waiting_works(place), PER_PAGE).get_page(1) if _reviews(request) else None
     return page(request, "lab/own.html", page_obj=page_obj, waiting=waiting)

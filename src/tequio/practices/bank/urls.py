@@ -16,7 +16,8 @@ _NAMED = rf"{_ONE}-(?P<slug>[-\w]*)"
 _COPY = rf"{_ONE}/copias/(?P<copy>{PUBLIC_ID})"
 
 urlpatterns: list[URLPattern] = [
-    *addresses_of(PRACTICES),
+    re_path(rf"{_BANK}/$", views.show_bank, name=PRACTICES.name),
+    *addresses_of(PRACTICES)[1:],
     *addresses_of(REPLICATIONS),
     re_path(rf"{_BANK}/nueva/$", views.draft_sheet, {"kind": PracticeKind.OPEN_GOVERNMENT}, name="bank_draft"),
     re_path(

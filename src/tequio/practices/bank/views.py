@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.db.models import Q
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils import translation
@@ -17,7 +19,7 @@ from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.paper import typeset
 from tequio.people.policies import can_act_in
-from tequio.people.queries import Request
+from tequio.people.queries import Officer, Request, institution_and_merged
 from tequio.people.vocab import RELAY_DAYS
 from tequio.practices.bank import actions, exports, forms, policies, queries
 from tequio.practices.bank.lists import PRACTICES
@@ -27,8 +29,10 @@ from tequio.record import queries as record
 from tequio.web import rate
 from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, posted, showing_refusals
+from tequio.web.lists import PAGE
 from tequio.web.page import canonical, page
 from tequio.web.views.forms import answer_form, keep_for_later
+from tequio.web.views.lists import show_list
 from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
@@ -217,6 +221,18 @@ def erase_copy(request: Request, public_id: str, copy: str) -> HttpResponse:
 
 def _choose_language(request: Request) -> str:
     return ENGLISH if request.GET.get("idioma", translation.get_language()) == ENGLISH else SPANISH
+
+
+@require_safe
+def show_bank(request: Request) -> HttpResponse:
+    """Show the bank; to an office, also the drafts and the withdrawn sheets of its institution."""
+    actor = request.actor
+    if not isinstance(actor, Officer) or PRACTICES.keeps(actor, request.jurisdiction):
+        return show_list(request, PRACTICES)
+    own = institution_and_merged(actor.institution_id)
+    seen = queries.sheets().filter(Q(state=SheetState.PUBLISHED) | Q(institution__in=own, heir=None) | Q(heir__in=own))
+    columns = [replace(one, where=PAGE) if one.is_internal else one for one in PRACTICES.columns]
+    return show_list(request, replace(PRACTICES, keeps=can_act_in, every=seen.all, columns=columns))
 
 
 def _find_sheet(request: Request, public_id: str) -> PracticeSheet:
