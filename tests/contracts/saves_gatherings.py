@@ -29,7 +29,7 @@ def _report_gathering(world: SimpleNamespace, by: dict[str, Any]) -> object:
 def _change_gathering(world: SimpleNamespace, by: dict[str, Any]) -> object:
     held = Gathering.objects.get(pk=world.gathering.pk)
     values, reason = {"title": " Otro título "}, f"Otra razón: {by['at']}"
-    return gatherings.change_gathering(gathering=held, values=values, revision=held.revision, reason=reason, **by)
+    return gatherings.WORKFLOW.change(item=held, values=values, revision=held.revision, reason=reason, **by)
 
 
 def _correct_lesson(world: SimpleNamespace, by: dict[str, Any]) -> object:

@@ -96,7 +96,7 @@ def make_workshop(world: Any, on: date, audience: str) -> Thing:
         training.change_workshop(gathering=met, values=values, revision=met.revision, reason="Cambió.", **by(world))
 
     said, varies = Said("Texto", "event", audience, on), ("words", "on", "audience")
-    return Thing(met, said, lambda: gatherings.announce_gathering(gathering=met, **by(world)), change, varies)
+    return Thing(met, said, lambda: gatherings.WORKFLOW.publish(item=met, **by(world)), change, varies)
 
 
 def make_consultation(world: Any, on: date) -> Thing:

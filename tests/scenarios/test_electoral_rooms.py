@@ -121,7 +121,7 @@ def test_a_reminder_waits_and_leaves_only_while_it_is_true(world: SimpleNamespac
     assert (count_mails("Tienes"), count_mails("Recordatorio")) == (1, 0)
 
     if then == "cancelled":
-        gatherings.cancel_gathering(gathering=seating.gathering, reason="Por la veda.", **by(world))
+        gatherings.WORKFLOW.withdraw(item=seating.gathering, reason="Por la veda.", **by(world))
     if then != "passed":
         sign(world, seating.gathering.urn, at)
 
@@ -137,7 +137,7 @@ def test_a_mail_that_an_older_release_queued_still_goes(world: SimpleNamespace) 
 
 
 def test_what_was_announced_for_its_days_is_listed_and_stays_readable(world: SimpleNamespace, at: datetime) -> None:
-    july = gatherings.announce_gathering(gathering=meetings.session(world, at, on=date(2023, 7, 1)), **by(world))
+    july = gatherings.WORKFLOW.publish(item=meetings.session(world, at, on=date(2023, 7, 1)), **by(world))
     workshops.announced(world, at, 5)
 
     ban(world, 30, 40)

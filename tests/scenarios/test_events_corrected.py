@@ -20,8 +20,8 @@ pytestmark = pytest.mark.slow
 
 def test_corrections_of_events_and_lessons_are_held_against_the_record(world: SimpleNamespace) -> None:
     by, met = {"actor": world.coordination, "at": MONDAY}, forum(world, MONDAY, days=3)
-    actions.cancel_gathering(gathering=met, reason="No hay sala.", **by)
-    actions.restore_gathering(gathering=met, reason="Ya hay sala.", **by)
+    actions.WORKFLOW.withdraw(item=met, reason="No hay sala.", **by)
+    actions.WORKFLOW.restore(item=met, reason="Ya hay sala.", **by)
     said = {"kind": "learning", "text": "Medir los posos.", "source": "Cierre"}
     alone = actions.add_lesson(jurisdiction=world.jurisdiction, values=said, **by)
     actions.correct_lesson(lesson=alone, values=said | {"kind": "challenge", "text": "Medir."}, reason="Errata.", **by)

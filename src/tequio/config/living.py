@@ -262,7 +262,7 @@ class Living:
             "on": date.fromisoformat(told["on"]),
             "convener": self._find_institution(told["convener"]),
         }
-        gathering = gatherings.draft_gathering(jurisdiction=self.place, values=values, **who)
+        gathering = gatherings.WORKFLOW.draft(jurisdiction=self.place, values=values, **who)
         made = gatherings.report_gathering(
             gathering=gathering,
             summary=told["summary"],

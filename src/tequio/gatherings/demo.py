@@ -20,7 +20,7 @@ def tell_gathering(plan: Any, told: Told, who: Told) -> None:
     place, said = plan.jurisdiction, told["gathering"]
     on = date.fromisoformat(said["on"]) if "on" in said else place.day_of(who["at"]) + timedelta(days=told["in_days"])
     values = said | {"on": on, "convener": who["actor"].office.institution}
-    met = actions.announce_gathering(gathering=actions.draft_gathering(jurisdiction=place, values=values, **who), **who)
+    met = actions.WORKFLOW.publish(item=actions.WORKFLOW.draft(jurisdiction=place, values=values, **who), **who)
     for one in told["tables"]:
         tables.publish_table(table=tables.add_table(gathering=met, values=one, **who), **who)
 

@@ -26,8 +26,9 @@ from tequio.gatherings.vocab import (
     State,
 )
 from tequio.kit import ids, month
+from tequio.kit.policy import YES, Decision, no
 from tequio.kit.route import make_slug
-from tequio.people.models import Inheritable, Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable
 from tequio.record import queries as record
 from tequio.web.process import Status
 from tequio.web.ways import Link
@@ -35,7 +36,7 @@ from tequio.web.ways import Link
 PRECISIONS = [(one.value, one.value) for one in month.Precision]
 
 
-class Gathering(Inheritable):
+class Gathering(Publishable, Inheritable):
     """People who met (R048, R053–R055, R058). No list of names: participants are counted by sector and sex.
 
     `on` may be as exact as a month: that is how old reports tell it.
@@ -43,8 +44,8 @@ class Gathering(Inheritable):
 
     PASSED = GatheringPassedOn
     HOLDER = "convener"
+    PUBLISHED, WITHDRAWN = State.ANNOUNCED, State.CANCELLED
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="gatherings")
     kind = models.CharField(_("kind"), max_length=16, choices=Kind.choices)
     title = models.CharField(_("title"), max_length=LONGEST_TITLE)
@@ -70,12 +71,9 @@ class Gathering(Inheritable):
     # Whether only public servants are invited: an electoral period does not hold it (R170).
     is_for_servants = models.BooleanField(default=False)
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
-    # Why it was cancelled or last corrected: public.
-    reason = models.TextField(blank=True)
     # Each correction, oldest first: its `day` and `why`; the day that it `was` (with its `precision`) if it moved,
     # what it was `cancelled_for` if that was taken back, or the `reported_people` of a withdrawn report. Public.
     changes = models.JSONField(default=list, blank=True)
-    revision = models.PositiveIntegerField(default=0)
     changed_at = models.DateTimeField()
 
     # Told by `queries.with_places`: the last day to register, if it takes registrations, and whether no place is left.
@@ -105,13 +103,17 @@ class Gathering(Inheritable):
     def slug(self) -> str:
         return make_slug(self.title) or "encuentro"
 
-    @property
-    def urn(self) -> str:
-        return record.urn("gathering", self.public_id)
+    def get_step_url(self, step: str) -> str:
+        return self.address({"publish": "announce", "change": "edit", "withdraw": "cancel"}.get(step, step))
 
     @property
-    def is_public(self) -> bool:
-        return self.state != State.DRAFT
+    def stands(self) -> bool:
+        return self.state in (State.ANNOUNCED, State.REPORTED)
+
+    @property
+    def is_withdrawable(self) -> Decision:
+        why = _("Only what was announced and has not been reported can be cancelled.")
+        return YES if self.state == State.ANNOUNCED else no(why)
 
     @property
     def is_reported(self) -> bool:
@@ -130,12 +132,6 @@ class Gathering(Inheritable):
     def is_coming(self, at: datetime) -> bool:
         """Tell whether it is still to take place, or was until it was cancelled."""
         return not self.is_reported and month.end_of(self.on, self.precision) >= self.jurisdiction.day_of(at)
-
-    @property
-    def has_place(self) -> bool:
-        """Whether it says where it is, as an announcement must for the way in which people take part."""
-        needed = {Presence.IN_PERSON: [self.venue], Presence.REMOTE: [self.url], Presence.BOTH: [self.venue, self.url]}
-        return all(needed[self.how_to_attend]) if self.how_to_attend else False
 
     @property
     def history(self) -> list[dict[str, Any]]:

@@ -30,13 +30,6 @@ def can_edit_gathering(actor: Actor, gathering: Gathering) -> Decision:
     return can_manage_gatherings(actor, gathering.jurisdiction_id)
 
 
-def can_delete_gathering(actor: Actor, gathering: Gathering) -> Decision:
-    """Delete a draft that was never public."""
-    if gathering.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_manage_gatherings(actor, gathering.jurisdiction_id)
-
-
 def can_report_gathering(actor: Actor, gathering: Gathering, at: datetime) -> Decision:
     """Tell what happened: whoever may change it, from its day on."""
     if gathering.on > gathering.jurisdiction.day_of(at):
@@ -58,27 +51,6 @@ def find_withdrawal_obstacle(gathering: Gathering) -> str:
     if any(one.owner_id for one in gathering.lessons.all()):
         return str(_("The report gave a task to an institution: you can only correct it."))
     return ""
-
-
-def can_announce_gathering(actor: Actor, gathering: Gathering) -> Decision:
-    """Make it public before it takes place."""
-    if gathering.state != State.DRAFT:
-        return no(_("It is public already."))
-    return can_manage_gatherings(actor, gathering.jurisdiction_id)
-
-
-def can_cancel_gathering(actor: Actor, gathering: Gathering) -> Decision:
-    """Say that it does not take place."""
-    if gathering.state != State.ANNOUNCED:
-        return no(_("Only what was announced and has not been reported can be cancelled."))
-    return can_manage_gatherings(actor, gathering.jurisdiction_id)
-
-
-def can_restore_gathering(actor: Actor, gathering: Gathering) -> Decision:
-    """Take back its cancellation."""
-    if gathering.state != State.CANCELLED:
-        return no(_("The event is not cancelled."))
-    return can_manage_gatherings(actor, gathering.jurisdiction_id)
 
 
 def can_assign_recommendation(actor: Actor, lesson: Lesson) -> Decision:

@@ -68,8 +68,8 @@ def test_a_public_commitment_shows_where_it_comes_from_until_that_is_taken_back(
     assert world.lab.title in client.get(world.table.get_absolute_url()).text
     assert "otras palabras" in client.get(f"/nl/consultas/cocreacion/compromisos/{world.lab.public_id}/").text
     tags.append(client.get(url)["ETag"])
-    gatherings.change_gathering(
-        gathering=world.forum, values={"title": "Foro nuevo"}, revision=0, reason="Errata", **world.by
+    gatherings.WORKFLOW.change(
+        item=world.forum, values={"title": "Foro nuevo"}, revision=0, reason="Errata", **world.by
     )
     assert "Foro nuevo" in client.get(url).text
     assert len({*tags, client.get(url)["ETag"]}) == 3

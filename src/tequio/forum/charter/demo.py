@@ -54,7 +54,7 @@ def tell_minute(plan: Any, told: Told, who: Told) -> Gathering:
     place = plan.jurisdiction
     values = told["meeting"] | {"kind": "meeting", "on": date.fromisoformat(told["meeting"]["on"])}
     return gatherings.report_gathering(
-        gathering=gatherings.draft_gathering(jurisdiction=place, values=values, **who),
+        gathering=gatherings.WORKFLOW.draft(jurisdiction=place, values=values, **who),
         summary=told["summary"],
         attendance=told["attendance"],
         moments=[],

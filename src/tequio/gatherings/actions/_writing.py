@@ -8,10 +8,8 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.gatherings import events, queries
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import Kind, Presence
-from tequio.kit.canonical import hash_text
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 from tequio.kit.reason import take_reason
@@ -39,8 +37,7 @@ COLUMNS = (
 def lock_gathering(gathering: Gathering, revision: int | None) -> Gathering:
     """Lock a gathering and judge that nobody else saved meanwhile."""
     held = lock_row(Gathering.objects.select_related("jurisdiction", "convener"), gathering.pk)
-    if revision is not None and held.revision != revision:
-        raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
+    held.check_revision(revision)
     return held
 
 
@@ -64,14 +61,3 @@ def note_change(gathering: Gathering, reason: str, at: datetime, **before: str) 
     """Keep the reason of a change beside the earlier ones, with what stood `before`."""
     gathering.reason = take_reason(reason)
     gathering.changes.append({"day": gathering.jurisdiction.day_of(at).isoformat(), "why": gathering.reason, **before})
-
-
-def correction_event(gathering: Gathering, reason: str) -> events.GatheringCorrected:
-    """Return the fact that a public gathering says something else now."""
-    return events.GatheringCorrected(
-        tenant=gathering.jurisdiction.urn,
-        subject=gathering.urn,
-        on=gathering.on,
-        text=queries.write_text(gathering)[1],
-        why=hash_text(reason),
-    )

@@ -10,12 +10,12 @@ from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings import events, policies, queries
-from tequio.gatherings.actions._writing import correction_event, lock_gathering, note_change
+from tequio.gatherings.actions._writing import lock_gathering, note_change
+from tequio.gatherings.actions.gatherings import WORKFLOW
 from tequio.gatherings.actions.lessons import assign_recommendation
 from tequio.gatherings.models import Attendance, Gathering, Lesson, Moment
 from tequio.gatherings.vocab import COUNTED_SECTORS, COUNTS, MINUTE, MOST_PEOPLE, LessonKind, State
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import split_points, tidy
 from tequio.record.actions import record
@@ -63,8 +63,9 @@ def report_gathering(
     gathering.revision += 1
     gathering.changed_at = at
     gathering.save()
-    fact = correction_event(gathering, gathering.reason) if was_reported else _report_event(gathering)
-    record(fact, actor=actor, at=at)
+    fact = events.GatheringCorrected if was_reported else events.GatheringReported
+    counts = {"people": lambda: queries.headcount(gathering).total, "lessons": gathering.lessons.count}
+    record(WORKFLOW.build_event(fact, gathering, **counts), actor=actor, at=at)
     for lesson, task in given:
         assign_recommendation(lesson=lesson, owner=task["owner"], due_on=task.get("due_on"), actor=actor, at=at)
     return gathering
@@ -85,24 +86,8 @@ def withdraw_report(*, gathering: Gathering, reason: str, actor: Actor, at: date
     gathering.state, gathering.changed_at = State.ANNOUNCED, at
     gathering.revision += 1
     gathering.save()
-    about: dict[str, Any] = {"tenant": gathering.jurisdiction.urn, "subject": gathering.urn, "on": gathering.on}
-    fact = events.GatheringReportWithdrawn(
-        **about, text=queries.write_text(gathering)[1], why=hash_text(gathering.reason)
-    )
-    record(fact, actor=actor, at=at)
+    record(WORKFLOW.build_event(events.GatheringReportWithdrawn, gathering), actor=actor, at=at)
     return gathering
-
-
-def _report_event(gathering: Gathering) -> events.GatheringReported:
-    return events.GatheringReported(
-        tenant=gathering.jurisdiction.urn,
-        subject=gathering.urn,
-        kind=gathering.kind,
-        on=gathering.on,
-        people=queries.headcount(gathering).total,
-        lessons=gathering.lessons.count(),
-        text=queries.write_text(gathering)[1],
-    )
 
 
 def _keep_minute(gathering: Gathering, minute: Mapping[str, str]) -> None:

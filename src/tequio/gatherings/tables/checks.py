@@ -9,7 +9,12 @@ from tequio.gatherings.tables.vocab import MOST_TABLES
 from tequio.kit.policy import Refused
 
 
+def find_lack_of_room(tables: int) -> str:
+    """Say why a gathering with so many tables takes no more; or nothing."""
+    return _("An event has at most %(most)s tables.") % {"most": MOST_TABLES} if tables >= MOST_TABLES else ""
+
+
 def check_room(gathering: Gathering) -> None:
     """Raise Refused if a gathering takes no more tables."""
-    if gathering.tables.count() >= MOST_TABLES:
-        raise Refused(None, _("An event has at most %(most)s tables.") % {"most": MOST_TABLES})
+    if obstacle := find_lack_of_room(gathering.tables.count()):
+        raise Refused(None, obstacle)

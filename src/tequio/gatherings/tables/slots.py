@@ -9,6 +9,7 @@ from tequio.gatherings.models import Gathering
 from tequio.gatherings.policies import can_edit_gathering
 from tequio.gatherings.queries import REPORT, Panel
 from tequio.gatherings.tables import queries
+from tequio.gatherings.tables.checks import find_lack_of_room
 from tequio.gatherings.tables.lists import TABLES
 from tequio.gatherings.tables.models import Table
 from tequio.kit.actor import Actor
@@ -33,6 +34,7 @@ def list_tables(gathering: Gathering, actor: Actor, at: datetime) -> Panel | Non
     if may_add and not tables and gatherings.host_of(gathering):
         return None  # a workshop seats people at tables of its own
     told = {"tables": tables, "may_add": may_add, "is_any_public": any(one.is_public for one in tables)}
+    told["obstacle"] = find_lack_of_room(len(tables))
     return Panel(20, "gatherings/tables/_tables.html", told) if tables or may_add else None
 
 

@@ -17,13 +17,13 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     day: dict[str, Any] = {"on": at.date() - timedelta(days=3), "precision": "day"}
     world.gathering_draft = worlds.session(world, at, **day)
     world.gathering = worlds.report(worlds.session(world, at, **day), world, at)
-    world.gathering_announced = actions.announce_gathering(gathering=worlds.session(world, at, **day), **by)
+    world.gathering_announced = actions.WORKFLOW.publish(item=worlds.session(world, at, **day), **by)
     world.lesson = world.gathering.lessons.filter(kind="recommendation").first()
     actions.assign_recommendation(lesson=world.lesson, owner=world.institutions.culture, due_on=None, **by)
     said = {"kind": "learning", "text": "Medir antes.", "source": "Cierre del plan"}
     world.lesson_alone = actions.add_lesson(jurisdiction=world.jurisdiction, values=said, **by)
-    called = actions.announce_gathering(gathering=worlds.session(world, at, **day), **by)
-    world.gathering_cancelled = actions.cancel_gathering(gathering=called, reason="No hay sala.", **by)
+    called = actions.WORKFLOW.publish(item=worlds.session(world, at, **day), **by)
+    world.gathering_cancelled = actions.WORKFLOW.withdraw(item=called, reason="No hay sala.", **by)
     _build_forums(world, at)
 
 

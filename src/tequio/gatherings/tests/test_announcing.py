@@ -36,10 +36,10 @@ def test_all_that_was_written_is_kept_cited_and_offered_again(world: Any, at: da
         SAID | FLAGS | {"on": "12/2023", "convener": culture.pk}, jurisdiction=world.jurisdiction
     )
     assert form.is_valid()
-    met = actions.draft_gathering(jurisdiction=world.jurisdiction, **form.arguments, **world.by)
+    met = actions.WORKFLOW.draft(jurisdiction=world.jurisdiction, **form.arguments, **world.by)
     assert record.trail_of(met.urn).get().after == {"title": "Foro", "on": "2023-12-01"}
 
-    actions.announce_gathering(gathering=met, actor=world.coordination, at=at + DAY)
+    actions.WORKFLOW.publish(item=met, actor=world.coordination, at=at + DAY)
 
     met.refresh_from_db()
     names = {"type": "gathering", "id": met.urn, "jurisdiction": world.jurisdiction.urn, "convener": culture.urn}
@@ -52,13 +52,13 @@ def test_all_that_was_written_is_kept_cited_and_offered_again(world: Any, at: da
     again = forms.GatheringForm(jurisdiction=world.jurisdiction, gathering=met)
     assert again.initial.items() >= (SAID | FLAGS | {"convener": culture}).items()
     assert "reason" in again.fields
-    with denied("public already"):
-        actions.announce_gathering(gathering=met, **world.by)
+    actions.WORKFLOW.publish(item=met, **world.by)
+    assert record.feed().filter(subject=met.urn).count() == 1
 
 
 def test_a_public_one_changes_with_a_reason_and_a_reason_alone_changes_nothing(world: Any, at: datetime) -> None:
     met = forum(world, at)
-    change = partial(actions.change_gathering, gathering=met, revision=0, actor=world.coordination, at=at + DAY)
+    change = partial(actions.WORKFLOW.change, item=met, revision=0, actor=world.coordination, at=at + DAY)
     change(values={"venue": met.venue}, reason="Nada.")
     with refused("", "reason"):
         change(values={"venue": "Kiosco"})
@@ -74,7 +74,7 @@ def test_a_public_one_changes_with_a_reason_and_a_reason_alone_changes_nothing(w
     assert read_columns(met, "kind reason revision changed_at") == ("meeting", "Llueve.", 1, at + DAY)
     said = {"on": "2023-06-15", "text": queries.write_text(met)[1], "why": hash_text("Llueve.")}
     assert last_fact(met) == ("gathering-corrected", said)
-    actions.cancel_gathering(gathering=met, reason="No hay sala.", actor=world.coordination, at=at + 2 * DAY)
+    actions.WORKFLOW.withdraw(item=met, reason="No hay sala.", actor=world.coordination, at=at + 2 * DAY)
     assert read_columns(met, "state changed_at") == ("cancelled", at + 2 * DAY)
     assert last_fact(met) == ("gathering-cancelled", {"on": "2023-06-15", "why": hash_text("No hay sala.")})
 
@@ -83,7 +83,7 @@ def test_a_draft_changes_and_goes_in_private_and_a_hosted_one_keeps_its_kind(
     world: Any, at: datetime, monkeypatch: Any
 ) -> None:
     met = worlds.session(world, at)
-    change = partial(actions.change_gathering, gathering=met, revision=0, **world.by)
+    change = partial(actions.WORKFLOW.change, item=met, revision=0, **world.by)
     monkeypatch.setattr(queries.hosts, "_fillers", [lambda _met: None, lambda _met: Mock()])
     with refused("its kind stays", "kind"):
         change(values={"kind": "meeting"})
@@ -91,25 +91,26 @@ def test_a_draft_changes_and_goes_in_private_and_a_hosted_one_keeps_its_kind(
     trace = record.trail_of(met.urn)[0]
     assert (trace.before["venue"], trace.after["venue"]) == ("Biblioteca Central", "")
 
-    actions.delete_gathering(gathering=met, **world.by)
+    actions.WORKFLOW.delete(item=met, **world.by)
 
     assert (Gathering.objects.count(), last_trace(met)[0]) == (0, "gathering-deleted")
     assert not record.feed().filter(subject=met.urn)
     with denied("It cannot be deleted: it has been public"):
-        actions.delete_gathering(gathering=forum(world, at), **world.by)
+        actions.WORKFLOW.delete(item=forum(world, at), **world.by)
 
 
 def test_each_state_allows_its_steps_to_coordination_and_facilitation_of_the_place(world: Any, at: datetime) -> None:
     helper = people.officer(world.institutions.culture, "facilitation", "facilita@example.org", at)
-    allowed = {"draft": "edit delete announce", "announced": "edit cancel", "reported": "edit", "cancelled": ""}
+    allowed = {"draft": "change delete publish", "announced": "change withdraw", "reported": "change"}
+    allowed["cancelled"] = "restore"
     for state, steps in allowed.items():
         met = Gathering(jurisdiction=world.jurisdiction, state=state, on=TODAY)
         for actor, may in ((helper, True), (SYSTEM, True), (world.liaison, False), (world.far.coordination, False)):
-            for step in ("edit", "delete", "announce", "cancel"):
-                assert bool(getattr(policies, f"can_{step}_gathering")(actor, met)) is (may and step in steps)
-            assert bool(policies.can_report_gathering(actor, met, at)) is (may and "edit" in steps)
-    by = {"gathering": forum(world, at), "reason": "No.", "actor": world.liaison, "at": at}
-    for act in (actions.cancel_gathering, partial(actions.change_gathering, values={}, revision=0)):
+            for step in ("change", "delete", "publish", "withdraw", "restore"):
+                assert bool(getattr(actions.WORKFLOW, f"can_{step}")(actor, met)) is (may and step in steps)
+            assert bool(policies.can_report_gathering(actor, met, at)) is (may and "change" in steps)
+    by = {"item": forum(world, at), "reason": "No.", "actor": world.liaison, "at": at}
+    for act in (actions.WORKFLOW.withdraw, partial(actions.WORKFLOW.change, values={}, revision=0)):
         with denied("Only coordination"):
             act(**by)
 

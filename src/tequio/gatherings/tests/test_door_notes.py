@@ -164,11 +164,11 @@ def test_the_calendar_in_mail_and_ticket_follows_the_gathering(world: Any, clien
     token, on = register(world.seating, at, 1)[1], world.forum.on
     first = read_last()
     change = {"values": {"hours": "10:00 a 12:00"}, "revision": 0, "reason": "Hay hora."}
-    gatherings.change_gathering(gathering=world.forum, **change | world.by)
+    gatherings.WORKFLOW.change(item=world.forum, **change | world.by)
     second = read_last()
     assert world.forum.address("calendar") in client.get(f"/nl/encuentros/mi-inscripcion/{token}/").text
     assert f"DTEND:{on:%Y%m%d}T180000Z" in client.get(world.forum.address("calendar")).text
-    gatherings.cancel_gathering(gathering=world.forum, reason="Llueve.", **world.by)
+    gatherings.WORKFLOW.withdraw(item=world.forum, reason="Llueve.", **world.by)
     last = read_last()
 
     assert (first.start, second.start) == (on, datetime(on.year, on.month, on.day, 16, tzinfo=UTC))

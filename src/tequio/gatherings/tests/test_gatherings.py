@@ -38,7 +38,7 @@ def test_a_draft_is_nobody_elses_business_and_an_announcement_is_everybodys(worl
     url = session.get_absolute_url()
 
     assert client.get(url).status_code == 404
-    actions.announce_gathering(gathering=session, actor=world.coordination, at=AT)
+    actions.WORKFLOW.publish(item=session, actor=world.coordination, at=AT)
 
     assert b"Biblioteca Central" in client.get(url).content
     assert "diciembre" in client.get(url).content.decode()
@@ -46,7 +46,7 @@ def test_a_draft_is_nobody_elses_business_and_an_announcement_is_everybodys(worl
 
 def test_an_announcement_says_how_accessible_its_place_is(world: Any, client: Client) -> None:
     session = worlds.session(world, AT, accessibility="Rampa y lengua de señas")
-    actions.announce_gathering(gathering=session, actor=world.coordination, at=AT)
+    actions.WORKFLOW.publish(item=session, actor=world.coordination, at=AT)
 
     assert "Rampa y lengua de señas" in client.get(session.get_absolute_url()).text
 
@@ -55,7 +55,7 @@ def test_nothing_is_announced_without_a_place_or_an_address(world: Any) -> None:
     session = worlds.session(world, AT, venue="")
 
     with pytest.raises(Refused, match="dónde"):
-        actions.announce_gathering(gathering=session, actor=world.coordination, at=AT)
+        actions.WORKFLOW.publish(item=session, actor=world.coordination, at=AT)
 
 
 @pytest.mark.postgres
@@ -101,16 +101,16 @@ def test_a_public_report_is_corrected_only_with_a_reason(world: Any) -> None:
 def test_two_people_who_write_at_once_are_told(world: Any) -> None:
     session = worlds.session(world, AT)
     values = {"title": "Otra"}
-    actions.change_gathering(gathering=session, values=values, revision=0, actor=world.coordination, at=AT)
+    actions.WORKFLOW.change(item=session, values=values, revision=0, actor=world.coordination, at=AT)
 
     with pytest.raises(Refused):
-        actions.change_gathering(gathering=session, values=values, revision=0, actor=world.coordination, at=AT)
+        actions.WORKFLOW.change(item=session, values=values, revision=0, actor=world.coordination, at=AT)
 
 
 def test_a_cancelled_gathering_keeps_its_page_and_says_why(world: Any, client: Client) -> None:
     session = worlds.session(world, AT)
-    actions.announce_gathering(gathering=session, actor=world.coordination, at=AT)
-    actions.cancel_gathering(gathering=session, reason="No hay sala.", actor=world.coordination, at=AT)
+    actions.WORKFLOW.publish(item=session, actor=world.coordination, at=AT)
+    actions.WORKFLOW.withdraw(item=session, reason="No hay sala.", actor=world.coordination, at=AT)
 
     assert b"No hay sala." in client.get(session.get_absolute_url()).content
     with pytest.raises(Denied):
@@ -132,16 +132,16 @@ def test_the_text_that_the_record_cites_is_served_as_it_was_hashed(world: Any, c
     one, other = worlds.session(world, AT), worlds.session(world, AT)
     assert served(one) == ""
 
-    one = actions.announce_gathering(gathering=one, **by)
+    one = actions.WORKFLOW.publish(item=one, **by)
     assert served(one) == cited(one)
     one = worlds.report(one, world, AT)
     assert served(one) == cited(one)
     values = {"on": date(2023, 11, 30), "precision": "day"}
-    one = actions.change_gathering(gathering=one, values=values, revision=one.revision, reason="Otro día.", **by)
+    one = actions.WORKFLOW.change(item=one, values=values, revision=one.revision, reason="Otro día.", **by)
     assert served(one) == cited(one)
     assert {lesson.said_on for lesson in one.lessons.all()} == {date(2023, 11, 30)}
-    actions.announce_gathering(gathering=other, **by)
-    other = actions.cancel_gathering(gathering=other, reason="No hay sala.", **by)
+    actions.WORKFLOW.publish(item=other, **by)
+    other = actions.WORKFLOW.withdraw(item=other, reason="No hay sala.", **by)
     assert served(other) == cited(other)
 
 
@@ -179,7 +179,7 @@ def test_a_task_cannot_be_removed_by_correcting_the_report(world: Any) -> None:
 @pytest.mark.parametrize("who", ["liaison", "civil_society", "monitoring", "citizen"])
 def test_others_are_told_why_they_do_not_write(world: Any, who: str) -> None:
     with pytest.raises(Denied):
-        actions.draft_gathering(jurisdiction=world.jurisdiction, values={}, actor=getattr(world, who), at=AT)
+        actions.WORKFLOW.draft(jurisdiction=world.jurisdiction, values={}, actor=getattr(world, who), at=AT)
 
 
 @pytest.mark.slow

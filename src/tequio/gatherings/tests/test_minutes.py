@@ -112,16 +112,14 @@ def test_a_text_says_nothing_of_what_its_gathering_does_not_use(world: Any) -> N
     ],
 )
 def test_the_page_says_how_people_take_part(world: Any, client: Client, said: dict[str, str], words: str) -> None:
-    met = actions.announce_gathering(gathering=worlds.session(world, AT, **said), actor=world.coordination, at=AT)
+    met = actions.WORKFLOW.publish(item=worlds.session(world, AT, **said), actor=world.coordination, at=AT)
 
     assert f"<dd>{words}</dd>" in client.get(met.get_absolute_url()).content.decode()
 
 
 def test_nothing_is_announced_as_remote_without_its_address(world: Any) -> None:
     with pytest.raises(Refused) as refusal:
-        actions.announce_gathering(
-            gathering=worlds.session(world, AT, presence="both"), actor=world.coordination, at=AT
-        )
+        actions.WORKFLOW.publish(item=worlds.session(world, AT, presence="both"), actor=world.coordination, at=AT)
 
     assert refusal.value.field == "url"
 
@@ -129,7 +127,7 @@ def test_nothing_is_announced_as_remote_without_its_address(world: Any) -> None:
 @pytest.mark.postgres
 def test_whoever_cannot_come_comments_before_and_after_and_whoever_calls_answers(world: Any, client: Client) -> None:
     draft = worlds.session(world, AT, convener=world.institutions.culture)
-    met = actions.announce_gathering(gathering=draft, actor=world.coordination, at=AT)
+    met = actions.WORKFLOW.publish(item=draft, actor=world.coordination, at=AT)
     thread = f"/nl/preguntas/sobre/gathering/{met.public_id}/"
     assert thread in client.get(met.get_absolute_url()).content.decode()
 

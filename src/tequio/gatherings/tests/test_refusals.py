@@ -56,8 +56,8 @@ def test_a_gathering_says_what_it_is_when_and_who_of_this_place_calls(world: Any
 def test_an_address_on_the_web_is_not_enough_for_those_who_come_in_person(world: Any, at: datetime) -> None:
     draft = partial(worlds.session, world, at, venue="", url="https://example.org/sala")
     with refused("take part in person", "venue"):
-        actions.announce_gathering(gathering=draft(presence="both"), **world.by)
-    assert actions.announce_gathering(gathering=draft(presence="remote"), **world.by).is_public
+        actions.WORKFLOW.publish(item=draft(presence="both"), **world.by)
+    assert actions.WORKFLOW.publish(item=draft(presence="remote"), **world.by).is_public
 
 
 def test_a_report_is_whole_and_never_of_the_future(world: Any, at: datetime) -> None:
@@ -73,7 +73,7 @@ def test_a_report_is_whole_and_never_of_the_future(world: Any, at: datetime) -> 
             worlds.report(met, world, at, **{part: [row]})
     met = worlds.report(met, world, at)
     with refused("cannot be in the future", "on"):
-        actions.change_gathering(gathering=met, values={"on": met.on + DAY}, revision=met.revision, **world.by)
+        actions.WORKFLOW.change(item=met, values={"on": met.on + DAY}, revision=met.revision, **world.by)
 
 
 def test_a_recommendation_has_its_words_an_owner_here_and_an_outcome(world: Any, foreign: Any) -> None:
@@ -102,6 +102,8 @@ def test_a_table_needs_a_theme_room_and_a_public_gathering(
         add(values={"theme": "Agua"})
     here = [world.jurisdiction.slug, made.gathering.public_id]
     assert_barred(world.coordination, reverse("gatherings:add_table", args=here), "at most 1 tables")
+    shown = browser(world.coordination).get(made.gathering.get_absolute_url()).text
+    assert (made.gathering.address("add_table") in shown, "1 mesas" in shown) == (False, True)
     with denied("Announce or report the event first"):
         tables.publish_table(table=made, **world.by)
     tables.remove_table(table=made, **world.by)
@@ -110,7 +112,7 @@ def test_a_table_needs_a_theme_room_and_a_public_gathering(
 
 
 def test_registration_needs_an_exact_day_and_time_to_register(world: Any, at: datetime) -> None:
-    some_month = actions.announce_gathering(gathering=worlds.session(world, at), **world.by)
+    some_month = actions.WORKFLOW.publish(item=worlds.session(world, at), **world.by)
     with denied("exact day first"):
         offer(world, some_month, at)
     met, staff = forum(world, at), browser(world.coordination)

@@ -272,11 +272,11 @@ def test_everybody_is_told_of_a_change_and_of_a_cancellation(world: Any, at: dat
     register(world.seating, at, 1)
     read_mail()
 
-    gatherings.change_gathering(
-        gathering=world.forum, values={"venue": "El kiosco"}, revision=0, reason="Llueve.", **world.by
+    gatherings.WORKFLOW.change(
+        item=world.forum, values={"venue": "El kiosco"}, revision=0, reason="Llueve.", **world.by
     )
     assert "El kiosco" in read_mail()["vecina1@nl.example"].body
-    gatherings.cancel_gathering(gathering=world.forum, reason="Se inundó.", **world.by)
+    gatherings.WORKFLOW.withdraw(item=world.forum, reason="Se inundó.", **world.by)
     letter = read_mail()["vecina1@nl.example"]
     assert "Se inundó." in letter.body
     assert "Tienes lugar" not in letter.subject + letter.body

@@ -110,9 +110,7 @@ def test_a_correction_keeps_its_tasks_and_drops_the_lessons_that_it_leaves_out(
     assert (read_columns(met, "reason revision"), last_fact(met)[0]) == (("Sobra.", 2), "gathering-corrected")
     with refused("saved this meanwhile"):
         correct(lessons=lessons)
-    assert (
-        actions.change_gathering(gathering=met, values={"on": TODAY}, revision=2, reason="Hoy.", **world.by).on == TODAY
-    )
+    assert actions.WORKFLOW.change(item=met, values={"on": TODAY}, revision=2, reason="Hoy.", **world.by).on == TODAY
     form = forms.ReportForm(gathering=met)
     assert set(form.initial) == {"summary", "links", "parties", "decisions", "practices"}
     assert set(form.fields) == {*form.initial, "revision", "reason"}

@@ -7,7 +7,7 @@ from typing import Any
 import pytest
 from django.urls import reverse
 
-from tequio.gatherings import actions
+from tequio.gatherings import actions, policies
 from tequio.gatherings.models import Gathering, Lesson
 from tequio.gatherings.registration import forms, queries
 from tequio.gatherings.registration.actions import correct_registration
@@ -47,6 +47,18 @@ def test_announcing_is_offered_only_with_a_place_and_spells_the_date(world: Any,
     assert "esta fecha: 12 de junio de 2023?" in coordination.get(met.get_absolute_url()).text
     Gathering.objects.filter(pk=met.pk).update(presence="both", url="")
     assert met.address("announce") not in coordination.get(met.get_absolute_url()).text
+
+
+@pytest.mark.slow
+def test_a_day_that_somebody_changed_meanwhile_is_not_announced_unread(world: Any, at: Any) -> None:
+    met, coordination = worlds.session(world, at), browser(world.coordination)
+    assert 'name="revision" value="0"' in coordination.get(met.get_absolute_url()).text
+    actions.WORKFLOW.change(item=met, values={"on": at.date(), "precision": "day"}, **world.by)
+
+    coordination.post(met.address("announce"), {"revision": 0})
+    assert read_columns(met, "state") == "draft"
+    coordination.post(met.address("announce"), {"revision": 1})
+    assert read_columns(met, "state") == "announced"
 
 
 def test_a_shorter_time_for_names_is_asked_first_once_somebody_registered(world: Any, at: Any) -> None:
@@ -89,6 +101,8 @@ def test_a_report_on_the_wrong_event_is_withdrawn_and_its_page_says_so(world: An
     with refused("gave a task"):
         actions.withdraw_report(gathering=met, reason="Otra vez.", **world.by)
     assert 'name="reason"' not in coordination.get(url).text
+    shown = coordination.get(met.get_absolute_url()).text
+    assert (url in shown, str(policies.find_withdrawal_obstacle(met)) in shown) == (False, True)
 
 
 @pytest.mark.slow

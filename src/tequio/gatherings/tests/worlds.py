@@ -18,7 +18,7 @@ def session(world: SimpleNamespace, at: datetime, **values: Any) -> Gathering:
     """Write down an accountability session of December 2023."""
     said = {"kind": "accountability", "title": "Sesión de rendición de cuentas", "on": date(2023, 12, 1)}
     said |= {"precision": "month", "venue": "Biblioteca Central"} | values
-    return actions.draft_gathering(jurisdiction=world.jurisdiction, values=said, actor=world.coordination, at=at)
+    return actions.WORKFLOW.draft(jurisdiction=world.jurisdiction, values=said, actor=world.coordination, at=at)
 
 
 def report(gathering: Gathering, world: SimpleNamespace, at: datetime, **more: Any) -> Gathering:

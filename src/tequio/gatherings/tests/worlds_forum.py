@@ -22,7 +22,7 @@ def forum(world: SimpleNamespace, at: datetime, days: int = 0, title: str = "For
     """Announce a forum for so many days ahead."""
     on = world.jurisdiction.day_of(at) + timedelta(days=days)
     draft = worlds.session(world, at, kind="forum", title=title, on=on, precision="day")
-    return actions.announce_gathering(gathering=draft, actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=draft, actor=world.coordination, at=at)
 
 
 def table(world: SimpleNamespace, met: Gathering, at: datetime, theme: str, **said: str) -> Table:

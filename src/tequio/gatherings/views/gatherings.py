@@ -11,22 +11,23 @@ from django.contrib.auth.decorators import login_required
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
-from django.views.decorators.http import require_POST, require_safe
+from django.views.decorators.http import require_safe
 
 from tequio.gatherings import actions, exports, forms, policies, queries
-from tequio.gatherings.checks import check_unused
 from tequio.gatherings.lists import GATHERINGS
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries.process import describe_process
 from tequio.kit import clock
+from tequio.kit.days import write_period
 from tequio.kit.part import leads_on
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import WithdrawalForm, posted, read_obstacle, showing_refusals
+from tequio.web.forms import WithdrawalForm, posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 PER_PAGE = 20
@@ -66,13 +67,11 @@ def _show_gathering(request: Request, found: Gathering) -> HttpResponse:
 
 
 def _read_rights(request: Request, found: Gathering) -> dict[str, Any]:
+    may_withdraw = policies.can_withdraw_report(request.actor, found)
     return {
-        "may_edit": policies.can_edit_gathering(request.actor, found),
+        "buttons": PAGES.offer(request, found),
         "may_report": policies.can_report_gathering(request.actor, found, clock.now()),
-        "may_announce": policies.can_announce_gathering(request.actor, found),
-        "may_delete": policies.can_delete_gathering(request.actor, found),
-        "may_cancel": policies.can_cancel_gathering(request.actor, found),
-        "may_restore": policies.can_restore_gathering(request.actor, found),
+        "report_stays": policies.find_withdrawal_obstacle(found) if may_withdraw else "",
     }
 
 
@@ -103,7 +102,7 @@ def create(request: Request) -> HttpResponse:
     return answer_form(
         request,
         forms.GatheringForm(posted(request), jurisdiction=place),
-        partial(actions.draft_gathering, jurisdiction=place),
+        partial(actions.WORKFLOW.draft, jurisdiction=place),
         title=_("Add an event"),
         back=GATHERINGS.link(request),
         done=_("It was written down."),
@@ -114,26 +113,16 @@ def create(request: Request) -> HttpResponse:
 @login_required
 def edit(request: Request, public_id: str) -> HttpResponse:
     """Change when, where or what for."""
-    found = _find_editable(request, public_id)
+    found = _find_gathering(request, public_id)
+    require(policies.can_edit_gathering(request.actor, found))
     if request.method == "GET" and (host := queries.host_of(found)) and leads_on(host.edit_url):
         return redirect(host.edit_url)
     form = forms.GatheringForm(posted(request), jurisdiction=request.jurisdiction, gathering=found)
-    save, back = partial(actions.change_gathering, gathering=found), Link(found, found.get_absolute_url())
+    save, back = partial(actions.WORKFLOW.change, item=found), Link(found, found.get_absolute_url())
     told = [] if form.asks_of_move() else queries.warn_of_mails(found, clock.now())
     return answer_form(
         request, form, save, title=found.title, warnings=told, back=back, done=_("It was saved."), then=redirect
     )
-
-
-@login_required
-def delete(request: Request, public_id: str) -> HttpResponse:
-    """Delete a gathering that was never public, after asking."""
-    found = _find_gathering(request, public_id)
-    require(policies.can_delete_gathering(request.actor, found))
-    back, then = Link(found, found.get_absolute_url()), GATHERINGS.link(request).url
-    save = partial(actions.delete_gathering, gathering=found)
-    obstacle = read_obstacle(request, lambda: check_unused(found))
-    return ask_to_delete(request, save, name=found, back=back, then=then, obstacle=obstacle)
 
 
 @login_required
@@ -184,54 +173,26 @@ def withdraw_report(request: Request, public_id: str) -> HttpResponse:
     )
 
 
-@login_required
-@require_POST
-def announce(request: Request, public_id: str) -> HttpResponse:
-    """Make a gathering public before it takes place."""
-    found = _find_editable(request, public_id)
-    with showing_refusals(request):
-        actions.announce_gathering(gathering=found, actor=request.actor, at=clock.now())
-        messages.success(request, _("Announced: everybody can see it."))
-        return redirect(found)
-    return redirect("gatherings:edit", request.jurisdiction.slug, public_id)
-
-
-@login_required
-def cancel(request: Request, public_id: str) -> HttpResponse:
-    """Say that a gathering does not take place."""
-    found = _find_gathering(request, public_id)
-    require(policies.can_cancel_gathering(request.actor, found))
-    return answer_form(
-        request,
-        WithdrawalForm(posted(request)),
-        partial(actions.cancel_gathering, gathering=found),
-        title=_("Cancel “%(title)s”") % {"title": found.title},
-        lede=_("Its page stays, with the reason."),
-        warnings=queries.warn_of_mails(found, clock.now()),
-        button=_("Cancel the event"),
-        is_danger=True,
-        back=Link(found, found.get_absolute_url()),
-        done=_("It was cancelled."),
-    )
-
-
-@login_required
-def restore(request: Request, public_id: str) -> HttpResponse:
-    """Take back a cancellation."""
-    found = _find_gathering(request, public_id)
-    require(policies.can_restore_gathering(request.actor, found))
+def _word_step(found: Gathering, step: str) -> dict[str, Any]:
+    """Return what the page of a step says of an event: it is announced and cancelled, and people are told."""
+    if step == "publish":
+        return {
+            "title": _("Announce it with this date: %(day)s?") % {"day": write_period(found.on, found.precision)},
+            "lede": _("From then on it can be corrected or cancelled with a public reason, and not deleted."),
+            "button": _("Announce the event"),
+        }
+    told = queries.warn_of_mails(found, clock.now())
+    if step == "withdraw":
+        title = _("Cancel “%(title)s”") % {"title": found.title}
+        return {"title": title, "warnings": told, "button": _("Cancel the event"), "done": _("It was cancelled.")}
     is_past = _("Its date has passed, so nobody is told until you give it a new one.")
-    return answer_form(
-        request,
-        WithdrawalForm(posted(request)),
-        partial(actions.restore_gathering, gathering=found),
-        title=_("Take back the cancellation"),
-        lede=_("The event is announced again, with its date and its list. Its page will say that it was cancelled."),
-        warnings=queries.warn_of_mails(found, clock.now()) if found.is_coming(clock.now()) else [Link(is_past, "")],
-        button=_("Take back the cancellation"),
-        back=Link(found, found.get_absolute_url()),
-        done=_("The event is announced again."),
-    )
+    return {
+        "title": _("Take back the cancellation"),
+        "lede": _("The event is announced again, with its date and its list. Its page will say that it was cancelled."),
+        "warnings": told if found.is_coming(clock.now()) else [Link(is_past, "")],
+        "button": _("Take back the cancellation"),
+        "done": _("The event is announced again."),
+    }
 
 
 def _find_gathering(request: Request, public_id: str) -> Gathering:
@@ -239,11 +200,10 @@ def _find_gathering(request: Request, public_id: str) -> Gathering:
     return get_object_or_404(visible, public_id=public_id)
 
 
-def _find_editable(request: Request, public_id: str) -> Gathering:
-    found = _find_gathering(request, public_id)
-    require(policies.can_edit_gathering(request.actor, found))
-    return found
-
-
 def _count_people(gathering: Gathering, offered: Mapping[str, Mapping[str, int]]) -> int:
     return queries.headcount(gathering).total + sum(sum(row.values()) for row in offered.values())
+
+
+PAGES = WorkflowPages(
+    actions.WORKFLOW, _find_gathering, lambda request, public_id: GATHERINGS.link(request).url, words=_word_step
+)

@@ -6,7 +6,7 @@ from collections.abc import Mapping
 from datetime import time, timedelta
 from typing import Any
 
-from tequio.gatherings.actions import announce_gathering, draft_gathering
+from tequio.gatherings.actions import WORKFLOW as GATHERING_WORKFLOW
 from tequio.kit import clock
 from tequio.lab.actions import WORKFLOW, send_work
 from tequio.lab.models import list_kinds
@@ -53,7 +53,7 @@ def tell_launch(plan: ActionPlan, told: Told, who: Told) -> None:
     """Announce the launch for that month, and tie the programme to it."""
     place = plan.jurisdiction
     values = {**told["gathering"], "on": place.day_of(who["at"]).replace(day=1), "precision": "month"}
-    launch = announce_gathering(gathering=draft_gathering(jurisdiction=place, values=values, **who), **who)
+    launch = GATHERING_WORKFLOW.publish(item=GATHERING_WORKFLOW.draft(jurisdiction=place, values=values, **who), **who)
     WORKFLOW.change(
         item=Programme.objects.get(jurisdiction=place), values={"gathering": launch}, reason=told["why"], **who
     )

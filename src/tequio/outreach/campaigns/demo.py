@@ -6,7 +6,8 @@ from collections.abc import Mapping
 from datetime import timedelta
 from typing import Any
 
-from tequio.gatherings.actions import draft_gathering, report_gathering
+from tequio.gatherings.actions import WORKFLOW as GATHERING_WORKFLOW
+from tequio.gatherings.actions import report_gathering
 from tequio.outreach.actions import WORKFLOW
 from tequio.outreach.campaigns import actions
 from tequio.outreach.campaigns.imports import read_copies, read_portals
@@ -32,7 +33,7 @@ def tell_bulletin(plan: ActionPlan, told: Told, who: Told) -> None:
 def tell_launch(plan: ActionPlan, told: Told, who: Told) -> None:
     """Report a presentation, with its portals and the copies that were handed out there."""
     values = {"kind": "presentation", "on": who["at"].date(), "precision": "day", **told["gathering"]}
-    met = draft_gathering(jurisdiction=plan.jurisdiction, values=values, **who)
+    met = GATHERING_WORKFLOW.draft(jurisdiction=plan.jurisdiction, values=values, **who)
     met = report_gathering(
         gathering=met,
         summary=told["summary"],

@@ -24,7 +24,7 @@ from tequio.diagnostics.tests import worlds as diagnostics
 from tequio.forum.followup import actions as followup
 from tequio.forum.tests import worlds as forum
 from tequio.forum.tests import worlds_floor
-from tequio.gatherings.actions import announce_gathering
+from tequio.gatherings.actions import WORKFLOW as GATHERING_WORKFLOW
 from tequio.gatherings.tests import worlds as gatherings
 from tequio.kit.days import keep_digits
 from tequio.kit.part import every_part
@@ -340,7 +340,7 @@ def test_a_gathering_without_a_known_day_is_of_each_period_in_which_it_may_have_
 
 
 def test_a_gathering_lacks_no_report_while_its_month_lasts(world: SimpleNamespace, at: datetime) -> None:
-    announce_gathering(gathering=gatherings.session(world, at), actor=world.coordination, at=at)
+    GATHERING_WORKFLOW.publish(item=gatherings.session(world, at), actor=world.coordination, at=at)
 
     for today, lacks in ((date(2023, 12, 5), False), (date(2024, 1, 1), True)):
         told = tell("period_gatherings", replace(world.half, today=today, **SECOND))

@@ -22,7 +22,7 @@ from tequio.forum.sessions import actions as sessions
 from tequio.forum.standards.queries import list_standings, read_board
 from tequio.forum.tests import worlds as forum
 from tequio.forum.tests import worlds_calling, worlds_floor
-from tequio.gatherings.actions import announce_gathering
+from tequio.gatherings.actions import WORKFLOW as GATHERING_WORKFLOW
 from tequio.gatherings.tests import worlds as gatherings
 from tequio.kit import clock
 from tequio.kit.requirement import Standing
@@ -94,7 +94,7 @@ def test_the_first_way_to_take_part_is_announced_two_weeks_ahead(world: Any, ahe
 
 def test_a_forum_that_was_only_reported_afterwards_was_not_announced(world: Any) -> None:
     coming = gatherings.session(world, AT, kind="forum", on=after(15).date(), precision="day")
-    announce_gathering(gathering=coming, actor=world.coordination, at=AT)
+    GATHERING_WORKFLOW.publish(item=coming, actor=world.coordination, at=AT)
     assert read(world, "timeline").light == "met"
 
     gatherings.report(gatherings.session(world, AT, kind="table", on=after(-5).date(), precision="day"), world, AT)

@@ -41,7 +41,7 @@ def draft_workshop(*, jurisdiction: Jurisdiction, values: Mapping[str, Any], act
     require(can_manage_gatherings(actor, jurisdiction))
     workshop = Workshop()
     said = _fill_workshop(workshop, jurisdiction, values)
-    met = gatherings.draft_gathering(jurisdiction=jurisdiction, values=said, actor=actor, at=at)
+    met = gatherings.WORKFLOW.draft(jurisdiction=jurisdiction, values=said, actor=actor, at=at)
     workshop.gathering, workshop.public_id = met, met.public_id
     workshop.save()
     if values.get("commitment"):
@@ -62,8 +62,8 @@ def change_workshop(
     said = _fill_workshop(workshop, met.jurisdiction, values)
     workshop.save()
     _check_length(workshop)
-    workshop.gathering = gatherings.change_gathering(
-        gathering=met, values=said, revision=revision, reason=reason, before=before, actor=actor, at=at
+    workshop.gathering = gatherings.WORKFLOW.change(
+        item=met, values=said, revision=revision, reason=reason, before=before, actor=actor, at=at
     )
     if "commitment" in values:
         _serve_commitment(met, values["commitment"], actor, at)
@@ -90,8 +90,8 @@ def save_programme(
     held.segments.all().delete()
     Segment.objects.bulk_create(_make_segment(held, order, row) for order, row in enumerate(rows, start=1))
     _check_length(held)
-    held.gathering = gatherings.change_gathering(
-        gathering=met, values={}, revision=revision, reason=reason, before=before, actor=actor, at=at
+    held.gathering = gatherings.WORKFLOW.change(
+        item=met, values={}, revision=revision, reason=reason, before=before, actor=actor, at=at
     )
     audit(events.WorkshopWritten(tenant=met.jurisdiction.urn, subject=met.urn), actor=actor, at=at)
     return held

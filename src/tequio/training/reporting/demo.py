@@ -8,7 +8,8 @@ from typing import Any
 
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from tequio.gatherings.actions import announce_gathering, report_gathering
+from tequio.gatherings.actions import WORKFLOW as GATHERING_WORKFLOW
+from tequio.gatherings.actions import report_gathering
 from tequio.gatherings.queries import offer_counts
 from tequio.gatherings.registration.actions import offer_registration
 from tequio.kit.policy import Held
@@ -48,7 +49,7 @@ def tell_workshop(plan: Any, told: Told, who: Told) -> None:
     }
     made = actions.draft_workshop(jurisdiction=place, values=values, **who)
     actions.save_programme(workshop=made, rows=told["programme"], revision=0, **who)
-    announce_gathering(gathering=made.gathering, **who)
+    GATHERING_WORKFLOW.publish(item=made.gathering, **who)
     if "places" in told:
         offer_registration(gathering=made.gathering, places=told["places"], closes_on=values["on"], **who)
     for one in told["materials"]:
@@ -100,7 +101,7 @@ def tell_tried_workshop(plan: Any, told: Told, who: Told) -> None:
     if "on" in told:
         actions.draft_workshop(jurisdiction=place, values={**told, "on": date.fromisoformat(told["on"])}, **who)
     try:
-        announce_gathering(gathering=place.gatherings.get(title=told["title"]), **who)
+        GATHERING_WORKFLOW.publish(item=place.gatherings.get(title=told["title"]), **who)
     except Held as held:
         held.note()
 

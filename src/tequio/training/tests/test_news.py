@@ -67,16 +67,16 @@ def test_a_cancellation_is_taken_back_in_the_open_and_calendars_follow(world):
     met, calendar = world.met, world.met.address("calendar")
     assert "a 8 personas" in world.browser.get(met.address("cancel")).text
     page = worlds.send_form(world.browser, met.address("cancel"), reason="No hay sala.")
-    assert met.address("restore") in page.text
+    assert met.address("announce") in page.text
     assert "No se realizará" in page.text
     letters = read_letters("Se canceló")
     assert [one.to[0] for one in letters] == TOLD
     assert ("No hay sala." in letters[0].body, "/inscripcion/" in letters[0].body) == (True, False)
     assert read_calendar(world.browser.get(calendar).text) == ["1", "CANCELLED"]
     door.cancel_registration(registration=world.people[4], **world.by)
-    assert "a 7 personas" in world.browser.get(met.address("restore")).text
+    assert "a 7 personas" in world.browser.get(met.address("announce")).text
 
-    page = worlds.send_form(world.browser, met.address("restore"), reason="Ya hay sala.")
+    page = worlds.send_form(world.browser, met.address("announce"), reason="Ya hay sala.")
 
     assert all(said in page.text for said in ("Se había cancelado («No hay sala.»)", "Ya hay sala."))
     last = record.feed().filter(subject=met.urn)[0].stated
@@ -88,23 +88,23 @@ def test_a_cancellation_is_taken_back_in_the_open_and_calendars_follow(world):
     # Who waited has the place that was given up meanwhile.
     sent = letters[-1].alternatives[-1].content
     assert read_calendar(sent) == read_calendar(world.browser.get(calendar).text) == ["2", "CONFIRMED"]
-    with denied("is not cancelled"):
-        gatherings.restore_gathering(gathering=met, reason="Otra vez.", **world.by)
+    gatherings.WORKFLOW.restore(item=met, reason="Otra vez.", **world.by)
+    assert read_letters("") == []
 
 
 def test_one_that_is_put_off_within_this_month_is_told_and_leaves_calendars(world, at):
     values = {"on": at.date().replace(day=1), "precision": "month"}
-    gatherings.change_gathering(gathering=world.met, values=values, revision=0, reason="Sin día.", **world.by)
+    gatherings.WORKFLOW.change(item=world.met, values=values, revision=0, reason="Sin día.", **world.by)
     letters = read_letters("")
     assert (len(letters), read_calendar(letters[2].alternatives[-1].content)) == (8, ["1", "CANCELLED"])
 
 
 def test_a_list_that_was_erased_while_cancelled_begins_anew(world, at):
-    gatherings.cancel_gathering(gathering=world.met, reason="No hay sala.", **world.by)
+    gatherings.WORKFLOW.withdraw(item=world.met, reason="No hay sala.", **world.by)
     door.erase_names(seating=world.list, **world.by)
     with refused("", "reason"):
-        gatherings.restore_gathering(gathering=world.met, reason=" ", **world.by)
-    gatherings.restore_gathering(gathering=world.met, reason="Ya hay sala.", **world.by)
+        gatherings.WORKFLOW.restore(item=world.met, reason=" ", **world.by)
+    gatherings.WORKFLOW.restore(item=world.met, reason="Ya hay sala.", **world.by)
     with clock.frozen(at + timedelta(days=9)):
         assert world.met.address("seating") not in browser(world.coordination).get(world.met.get_absolute_url()).text
 

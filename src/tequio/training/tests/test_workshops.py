@@ -112,9 +112,7 @@ def test_completes_a_gathering_of_before_whose_kind_then_stays(world: Any, at: d
 
     assert Workshop.objects.get(public_id=met.public_id).gathering.hours == "Por la tarde"
     with pytest.raises(Refused) as no:
-        gatherings.change_gathering(
-            gathering=met, values={"kind": "forum"}, revision=1, actor=world.coordination, at=at
-        )
+        gatherings.WORKFLOW.change(item=met, values={"kind": "forum"}, revision=1, actor=world.coordination, at=at)
     assert no.value.field == "kind"
 
 

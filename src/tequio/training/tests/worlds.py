@@ -41,7 +41,7 @@ def draft(world: SimpleNamespace, at: datetime, days: int = 0, **values: Any) ->
 def announced(world: SimpleNamespace, at: datetime, days: int = 0, **values: Any) -> Workshop:
     """Announce such a workshop."""
     workshop = draft(world, at, days, **values)
-    workshop.gathering = gatherings.announce_gathering(gathering=workshop.gathering, actor=world.coordination, at=at)
+    workshop.gathering = gatherings.WORKFLOW.publish(item=workshop.gathering, actor=world.coordination, at=at)
     return workshop
 
 

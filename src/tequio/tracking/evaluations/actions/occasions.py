@@ -40,7 +40,7 @@ def write_session(*, commitment: Commitment, values: Mapping[str, Any], actor: A
     require(policies.can_link_gathering(actor, commitment))
     place = commitment.plan.jurisdiction
     session = {**values, "kind": Kind.ACCOUNTABILITY}
-    made = gatherings.draft_gathering(jurisdiction=place, values=session, actor=actor, at=at)
+    made = gatherings.WORKFLOW.draft(jurisdiction=place, values=session, actor=actor, at=at)
     _create_occasion(commitment, made, at)
     record(GatheringLinked(**_event_fields(commitment), gathering=made.urn), actor=actor, at=at)
     return made

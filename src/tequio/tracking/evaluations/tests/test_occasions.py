@@ -89,7 +89,7 @@ def test_a_draft_is_linked_and_stays_unseen_until_it_is_announced(
     history = client.get(record.history_url(world.lab.urn)).content
     assert b"Cuentas claras" not in history
     assert session.urn.encode() not in history
-    gatherings.announce_gathering(gathering=session, actor=world.coordination, at=that_day)
+    gatherings.WORKFLOW.publish(item=session, actor=world.coordination, at=that_day)
     assert b"Cuentas claras" in client.get(page(world)).content
 
 
@@ -199,13 +199,17 @@ def test_a_draft_that_is_linked_is_deleted_once_it_is_not(world: SimpleNamespace
     session = actions.write_session(
         commitment=world.lab, values={"kind": "accountability", "title": "Sesión", "on": that_day.date()}, **by
     )
-    with pytest.raises(Refused):
-        gatherings.delete_gathering(gathering=session, **by)
+    with pytest.raises(Refused) as refusal:
+        gatherings.WORKFLOW.delete(item=session, **by)
     address = reverse("gatherings:delete", args=[world.jurisdiction.slug, session.public_id])
-    assert_barred(world.coordination, address, "noted as a session")
+    keeper = Client()
+    keeper.force_login(world.coordination.user)
+    shown = keeper.get(session.get_absolute_url()).text
+    assert (address in shown, str(refusal.value.reason) in shown) == (False, True)
+    assert keeper.get(address).url == session.get_absolute_url()
 
     actions.unlink_gathering(commitment=world.lab, gathering=session, **by)
-    gatherings.delete_gathering(gathering=session, **by)
+    gatherings.WORKFLOW.delete(item=session, **by)
 
     assert not Gathering.objects.filter(public_id=session.public_id).exists()
 
