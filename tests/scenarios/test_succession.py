@@ -134,7 +134,7 @@ def test_the_monitor_is_silent_until_the_site_tells_it_otherwise(
     with clock.frozen(at):
         w = people.nuevo_leon(at)
         by, known = {"actor": w.coordination, "at": at}, w.institutions
-        actions.call_off_succession(succession=end(known.culture, HEIR, on=at.date() + DAY, **by), reason="No.", **by)
+        actions.WORKFLOW.withdraw(item=end(known.culture, HEIR, on=at.date() + DAY, **by), reason="No.", **by)
         made = end(known.culture, HEIR, known.participation, **by)
         decree = {"upload": SimpleUploadedFile("decreto.txt", b"Se extingue.")}
         actions.correct_citation(succession=made, decree=decree, reason="Faltaba.", **by)

@@ -25,7 +25,7 @@ def tell_succession(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str,
     staying = [one.user for one in running_tenures_in(body, on=today)] if "liaison" in told else []
     day = today + timedelta(days=told.get("days_ahead", 0))
     made = actions.draft_succession(institution=body, ends_on=day, successors=told["successors"], decree=decree, **who)
-    made = actions.publish_succession(succession=made, **who)
+    made = actions.WORKFLOW.publish(item=made, **who)
     for user in staying:
         grant_office(user=user, institution=made.successor, role="liaison", title=told["liaison"], **who)
 

@@ -7,17 +7,18 @@ from django.db.models import Q
 from django.utils.translation import gettext as _
 
 from tequio.files.models import File
-from tequio.kit import ids
 from tequio.kit.route import address_of
-from tequio.people.models import Institution, Jurisdiction
-from tequio.record import queries as record
-from tequio.succession.vocab import SuccessionState
+from tequio.people.models import Institution, Jurisdiction, Publishable
+from tequio.succession.vocab import CITATION, SuccessionState
 
 
-class Succession(models.Model):
+class Succession(Publishable):
     """An institution ends on a day, and others answer for what it held (C17)."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    PUBLISHED, WITHDRAWN = SuccessionState.ANNOUNCED, SuccessionState.CALLED_OFF
+    TOLD = CITATION
+
+    revision = 0  # no column: `queries.fingerprint_draft` tells that it changed
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="successions")
     institution = models.ForeignKey(Institution, on_delete=models.PROTECT, related_name="+")
     # The main one: it answers for whatever nobody else was given.
@@ -31,8 +32,6 @@ class Succession(models.Model):
     decree_url = models.URLField(max_length=500, blank=True)
     decree_file = models.ForeignKey(File, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     note = models.TextField(blank=True)
-    # Why it was last corrected, or called off.
-    reason = models.TextField(blank=True)
     # Private, and only until it takes effect: the public id of a successor by "kind", or by "kind:key" of one thing.
     choices = models.JSONField(default=dict, blank=True)
     # When it took effect; the facts of that instant lie after the first of these entries, up to the second.
@@ -54,13 +53,13 @@ class Succession(models.Model):
     def get_absolute_url(self) -> str:
         return address_of("succession:succession", self.jurisdiction.slug, self.public_id)
 
-    @property
-    def urn(self) -> str:
-        return record.urn("succession", self.public_id)
+    def get_step_url(self, step: str) -> str:
+        name = {"publish": "review", "change": "correct", "withdraw": "call_off"}.get(step, step)
+        return address_of(f"succession:{name}", self.jurisdiction.slug, self.public_id)
 
     @property
-    def is_public(self) -> bool:
-        return self.state != SuccessionState.DRAFT
+    def stands(self) -> bool:
+        return self.state in (SuccessionState.ANNOUNCED, SuccessionState.IN_EFFECT)
 
     @property
     def successors(self) -> list[Institution]:

@@ -22,4 +22,5 @@ urlpatterns = [
     re_path(rf"{_ALL}/{_ID}/revisar/$", guiding.review_succession, name="review"),
     re_path(rf"{_ALL}/{_ID}/corregir/$", guiding.correct_citation, name="correct"),
     re_path(rf"{_ALL}/{_ID}/cancelar/$", guiding.call_off, name="call_off"),
+    re_path(rf"{_ALL}/{_ID}/eliminar/$", guiding.PAGES.delete, name="delete"),
 ]

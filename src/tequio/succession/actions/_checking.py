@@ -80,16 +80,15 @@ def _check_line(succession: Succession, heirs: Sequence[Institution], today: dat
         raise Refused("ends_on", _("This day comes before the decree was published. Check both."))
     if not 0 < len(heirs) <= MOST_SUCCESSORS:
         raise Refused("successor", _("Name one successor, or up to %(most)s.") % {"most": MOST_SUCCESSORS})
+    held = Succession.objects.filter(state__in=(SuccessionState.ANNOUNCED, SuccessionState.IN_EFFECT))
+    ending = set(held.filter(institution__in=heirs, ends_on__lte=max(day, today)).values_list("institution", flat=True))
     for heir in heirs:
         if heir == ended or heir.jurisdiction_id != ended.jurisdiction_id or heir.merged_into_id:
             raise Refused("successor", _("Choose another institution from the same directory."))
-        if (
-            heir.ended_on
-            or queries.successions_naming(heir).filter(institution=heir, ends_on__lte=max(day, today)).exists()
-        ):
+        if heir.ended_on or heir.pk in ending:
             why = _("%(name)s has ended, or ends by that day. Name whoever succeeds it.")
             raise Refused("successor", fill_sentence(why, {"name": heir.name}))
-    for other in queries.successions_naming(ended).exclude(institution=ended):
+    for other in queries.successions_naming(ended).exclude(institution=ended).prefetch_related(None):
         waits = other.state == SuccessionState.ANNOUNCED
         if day < other.ends_on or (waits and day <= max(other.ends_on, today)):
             why = _("It succeeds %(name)s, so it can end only after that has taken effect.")

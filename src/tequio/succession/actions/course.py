@@ -12,14 +12,14 @@ from django.db import transaction
 from django.utils import translation
 from django.utils.translation import gettext as _
 
+from tequio.files.actions import forget_file
 from tequio.files.queries import examine_first
-from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused, require
 from tequio.notices.actions import pass_followers
 from tequio.people import actions as people
+from tequio.people.actions import Workflow
 from tequio.people.models import Institution
 from tequio.people.queries import answering_today
 from tequio.record.actions import audit, record
@@ -32,27 +32,67 @@ from tequio.succession.models import Passed, Succession
 from tequio.succession.vocab import SuccessionState
 
 
-@transaction.atomic
-def publish_succession(*, succession: Succession, actor: Actor, at: datetime, seen: str = "") -> Succession:
-    """Make a succession public: it takes effect now if its day has come, and is announced otherwise.
+class SuccessionWorkflow(Workflow[Succession]):
+    """The life of a succession: publishing announces it, and withdrawing calls it off. Its day ends both."""
 
-    Raises Refused if the draft is no longer the one whose fingerprint was `seen`, or its institutions have changed.
-    """
-    succession = _lock_succession(succession)
-    require(policies.can_change_draft(actor, succession))
-    require(policies.can_end_institution(actor, succession.institution))
-    if seen and seen != queries.fingerprint_draft(succession):
-        raise Refused(None, _("Somebody changed this succession meanwhile. Read it again before you confirm."))
-    today = succession.jurisdiction.day_of(at)
-    _check_line(succession, succession.successors, today)
-    if succession.ends_on <= today:
-        _take_effect(succession, actor, at)
-        return succession
-    _list_successors(succession, actor, at)
-    succession.state = SuccessionState.ANNOUNCED
-    succession.save()
-    record(events.SuccessionAnnounced(**_cite_text(succession), **_name_sides(succession)), actor=actor, at=at)
-    return succession
+    model = Succession
+    drafted, deleted = events.SuccessionDrafted, events.SuccessionDeleted
+    published, corrected, withdrawn = events.SuccessionAnnounced, events.CitationCorrected, events.SuccessionCalledOff
+    is_restorable = False  # its institution may have another by then
+
+    def can_keep(self, actor: Actor, item: Succession) -> Decision:
+        return policies.can_keep_successions(actor, item.jurisdiction)
+
+    def can_publish(self, actor: Actor, item: Succession) -> Decision:
+        return policies.can_change_draft(actor, item) and policies.can_end_institution(actor, item.institution)
+
+    def can_withdraw(self, actor: Actor, item: Succession) -> Decision:
+        return policies.can_call_off(actor, item)
+
+    def lock(self, item: Succession) -> Succession:
+        return _lock_succession(item)
+
+    def hash_words(self, item: Succession) -> str:
+        return queries.write_text(item)[1]
+
+    def describe_facts(self, item: Succession) -> dict[str, Any]:
+        proofs = (item.decree_file.ref,) if item.decree_file and not item.is_withdrawn else ()
+        sides = {"institution": item.institution.urn, "successor": item.successor.urn}
+        return sides | {"ends_on": item.ends_on, "evidence": proofs}
+
+    def check_ready(self, item: Succession, at: datetime) -> None:
+        _check_line(item, item.successors, item.jurisdiction.day_of(at))
+
+    def prepare(self, item: Succession, step: str, actor: Actor, at: datetime) -> None:
+        if step == "publish":
+            _list_successors(item, actor, at)
+        elif step == "withdraw":
+            item.choices = {}
+        elif step == "delete" and (file := item.decree_file):
+            item.decree_file = None
+            item.save()
+            forget_file(file=file, tenant=item.jurisdiction.urn, actor=SYSTEM, at=at)
+
+    @transaction.atomic
+    def publish(self, *, item: Succession, seen: str = "", actor: Actor, at: datetime) -> Succession:  # type: ignore[override]
+        """Make it public: it takes effect now if its day has come, and is announced otherwise.
+
+        Raises Refused if the draft is no longer the one whose fingerprint was `seen`, or its institutions have changed.
+        """
+        item = self.lock(item)
+        require(self.can_request(actor, item, "publish"))
+        if item.is_public:
+            return item
+        if seen and seen != queries.fingerprint_draft(item):
+            raise Refused(None, _("Somebody changed this succession meanwhile. Read it again before you confirm."))
+        if item.ends_on > item.jurisdiction.day_of(at):
+            return self._release(item, "publish", actor, at)
+        self.check_ready(item, at)
+        _take_effect(item, actor, at)
+        return item
+
+
+WORKFLOW = SuccessionWorkflow()
 
 
 @transaction.atomic
@@ -82,23 +122,6 @@ def pass_leftovers(*, succession: Succession, actor: Actor, at: datetime) -> int
     return len(lots)
 
 
-@transaction.atomic
-def call_off_succession(*, succession: Succession, reason: str, actor: Actor, at: datetime) -> Succession:
-    """Say in public that an announced succession will not happen; its page stays, with the reason."""
-    succession = _lock_succession(succession)
-    require(policies.can_call_off(actor, succession))
-    succession.state, succession.reason, succession.choices = SuccessionState.CALLED_OFF, take_reason(reason), {}
-    succession.save()
-    fact = events.SuccessionCalledOff(
-        tenant=succession.jurisdiction.urn,
-        subject=succession.urn,
-        institution=succession.institution.urn,
-        why=hash_text(succession.reason),
-    )
-    record(fact, actor=actor, at=at)
-    return succession
-
-
 @examine_first
 @transaction.atomic
 def correct_citation(
@@ -111,10 +134,7 @@ def correct_citation(
     _cite_decree(succession, decree, actor, at)
     if queries.write_text(succession) == before:
         return succession
-    succession.reason = take_reason(reason)
-    succession.save()
-    record(events.CitationCorrected(**_cite_text(succession), why=hash_text(succession.reason)), actor=actor, at=at)
-    return succession
+    return WORKFLOW.save_revision(succession, reason, None, actor, at)
 
 
 def _take_effect(succession: Succession, actor: Actor, at: datetime) -> None:
@@ -132,7 +152,7 @@ def _take_effect(succession: Succession, actor: Actor, at: datetime) -> None:
             at=at,
         )
         _pass_lots(succession, lots, actor, at)
-    record(events.SuccessionEnacted(**_cite_text(succession), **_name_sides(succession)), actor=actor, at=at)
+    record(WORKFLOW.build_event(events.SuccessionEnacted, succession), actor=actor, at=at)
     people.close_offices(institution=succession.institution, actor=actor, at=at)
     pass_followers(ended=succession.institution, successor=succession.successor, actor=actor, at=at)
     succession.state, succession.choices = SuccessionState.IN_EFFECT, {}
@@ -154,20 +174,3 @@ def _pass_lots(succession: Succession, lots: Sequence[Lot], actor: Actor, at: da
             told = {"key": item.key, "title": str(item.title), "url": item.url, "subject": item.urn}
             public.append(Passed(succession=succession, successor=heir, kind=lot.kind.code, **told))
     Passed.objects.bulk_create(public, ignore_conflicts=True)
-
-
-def _cite_text(succession: Succession) -> dict[str, Any]:
-    return {
-        "tenant": succession.jurisdiction.urn,
-        "subject": succession.urn,
-        "text": queries.write_text(succession)[1],
-        "evidence": (succession.decree_file.ref,) if succession.decree_file else (),
-    }
-
-
-def _name_sides(succession: Succession) -> dict[str, Any]:
-    return {
-        "institution": succession.institution.urn,
-        "successor": succession.successor.urn,
-        "ends_on": succession.ends_on,
-    }

@@ -21,7 +21,7 @@ from tequio.people.vocab import Sector
 from tequio.record.actions import audit
 from tequio.succession import policies, queries
 from tequio.succession.actions._checking import _check_line, _cite_decree, _lock_place, _lock_succession
-from tequio.succession.events import HoldingsAllotted, SuccessionDeleted, SuccessionDrafted
+from tequio.succession.events import HoldingsAllotted, SuccessionDrafted
 from tequio.succession.models import OtherSuccessor, Succession
 from tequio.succession.vocab import SuccessionState
 
@@ -76,17 +76,6 @@ def allot_holdings(*, succession: Succession, choices: Mapping[str, str], actor:
     succession.save()
     audit(HoldingsAllotted(tenant=succession.jurisdiction.urn, subject=succession.urn), actor=actor, at=at)
     return succession
-
-
-@transaction.atomic
-def delete_succession(*, succession: Succession, actor: Actor, at: datetime) -> None:
-    """Delete a succession that was never public, with its file."""
-    draft = _lock_succession(succession)
-    require(policies.can_change_draft(actor, draft))
-    draft.delete()
-    if draft.decree_file:
-        forget_file(file=draft.decree_file, tenant=draft.jurisdiction.urn, actor=SYSTEM, at=at)
-    audit(SuccessionDeleted(tenant=draft.jurisdiction.urn, subject=draft.urn), actor=actor, at=at)
 
 
 def _take_successor(

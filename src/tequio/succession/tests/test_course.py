@@ -69,6 +69,9 @@ def test_each_state_allows_its_own_steps_and_only_to_the_coordination(w):
         found = [Succession(jurisdiction=w.place, state=one) for one in vocab.SuccessionState.values]
         assert [one.state for one in found if may(w.coordination, one)] == states.split()
     deny_all(actions, w.far.coordination, succession=w.made, institution=w.old)
+    for act in (actions.WORKFLOW.publish, actions.WORKFLOW.withdraw, actions.WORKFLOW.delete):
+        with denied(""):
+            act(item=w.made, actor=w.far.coordination, at=AT)
     unless(
         partial(policies.can_end_institution, w.coordination, w.old),
         w.old,
@@ -77,11 +80,13 @@ def test_each_state_allows_its_own_steps_and_only_to_the_coordination(w):
         ended_on=TODAY,
     )
     assert not policies.can_end_institution(w.liaison, w.old)
-    for step in (partial(actions.publish_succession, **w.by), partial(draft, w.old, w.heir, **w.who)):
+    for step in (partial(actions.WORKFLOW.publish, item=w.made, **w.who), partial(draft, w.old, w.heir, **w.who)):
         with denied("Only an institution that exists"):
             what_if(step, w.old, is_listed=False)
-        with denied("cannot be done now"):
-            what_if(step, w.made, state="announced")
+    with denied("cannot be done now"):
+        what_if(step, w.made, state="announced")
+    with denied("cannot be done now"):
+        what_if(partial(actions.WORKFLOW.publish, item=w.made, **w.who), w.made, state="called-off")
 
 
 def test_a_successor_outlives_it_and_ends_only_after_it_inherits(w, monkeypatch):
@@ -90,7 +95,7 @@ def test_a_successor_outlives_it_and_ends_only_after_it_inherits(w, monkeypatch)
         write(third, w.far.institutions.culture)
     for change, words in (({"merged_into": third}, "same directory"), ({"ended_on": TODAY}, "has ended")):
         with refused(words, "successor"):
-            what_if(partial(actions.publish_succession, **w.by), w.other, **change)
+            what_if(partial(actions.WORKFLOW.publish, item=w.made, **w.who), w.other, **change)
     put(w.made, state="announced")
     for when in ({"on": TODAY + DAY}, {"on": TODAY, "at": AT + DAY}):
         with refused("ends by that day", "successor"):
@@ -146,7 +151,7 @@ def test_announcing_correcting_and_calling_off_are_stated(w):
     )
     file, sides = made.decree_file, {"institution": w.old.urn, "successor": w.heir.urn, "ends_on": "2023-06-13"}
     assert slots._decrees_visible([file.pk], w.coordination) == {file.pk}
-    made = actions.publish_succession(seen=queries.fingerprint_draft(made), **w.by)
+    made = actions.WORKFLOW.publish(seen=queries.fingerprint_draft(made), item=w.made, **w.who)
     text, digest = queries.write_text(made)
     stated(made, "succession-announced", **sides, text=digest)
     assert file.original_id.encode() in bytes(record.entries_of(made.urn).get().entry)
@@ -178,7 +183,7 @@ def test_announcing_correcting_and_calling_off_are_stated(w):
     saved(made := correct(decree=DECREE | {"drops_file": True}), decree_file=None)
     stated(made, "citation-corrected", why=hash_text("Errata."), text=queries.write_text(made)[1])
     put(made, choices={"posts": w.heir.public_id})
-    saved(actions.call_off_succession(reason="Amparo.", **w.by), state="called-off", choices={})
+    saved(actions.WORKFLOW.withdraw(reason="Amparo.", item=w.made, **w.who), state="called-off", choices={})
     stated(made, "succession-called-off", institution=w.old.urn, why=hash_text("Amparo."))
 
 
@@ -191,7 +196,7 @@ def test_taking_effect_ends_its_offices_and_tells_what_passed_in_public(w):
     put(w.other, is_listed=False)
     before = record.newest_number()
     with patch.object(actions.course, "pass_followers") as followers:
-        made = reread(actions.publish_succession(**w.by))
+        made = reread(actions.WORKFLOW.publish(item=w.made, **w.who))
     holds(followers.call_args.kwargs, ended=w.old, successor=w.heir)
     holds(made, state="in-effect", choices={}, enacted_at=AT, after_entry=before, until_entry=record.newest_number())
     stated(made, "succession-enacted", institution=w.old.urn, successor=w.heir.urn, ends_on="2023-06-11")

@@ -116,7 +116,7 @@ def test_going_back_after_confirming_shows_that_it_was_done(w: Any) -> None:
 
     for name in ("review", "allot", "call_off"):
         assert w.chief.get(step(name, made))["Location"] == made.get_absolute_url()
-        assert w.chief.post(step(name, made)).status_code == 403
+        assert w.chief.post(step(name, made)).status_code == (302 if name == "review" else 403)  # a second click
 
 
 @pytest.mark.slow
@@ -136,7 +136,7 @@ def test_what_is_called_off_changes_nothing_and_may_be_decreed_anew(w: Any, at: 
     assert "de existir" not in read(w.old)
     again = end(w.old, w.other, **w.by)
     with pytest.raises(Denied):
-        actions.call_off_succession(succession=again, reason="Tarde.", **w.by)
+        actions.WORKFLOW.withdraw(item=again, reason="Tarde.", **w.by)
 
 
 @pytest.mark.postgres
@@ -185,8 +185,10 @@ def test_no_days_make_a_circle(w: Any, first: int) -> None:
     waiting = draft(w.heir, w.old, on=TODAY + DAY, **w.by)
     end(w.old, w.heir, on=TODAY + first * DAY, **w.by)
 
-    with pytest.raises(Refused):
-        actions.publish_succession(succession=waiting, **w.by)
+    with pytest.raises(Refused) as refusal:
+        actions.WORKFLOW.publish(item=waiting, **w.by)
+    shown = w.chief.get(waiting.get_absolute_url()).text
+    assert (str(refusal.value.reason) in shown, step("review", waiting) in shown) == (True, False)
     for days in range(-1, 4):
         with pytest.raises(Refused):
             draft(w.heir, w.old, on=TODAY + days * DAY, **w.by)
@@ -245,7 +247,7 @@ def test_a_draft_its_file_and_its_new_successor_are_private_and_a_citation_is_co
     )
     urls = [one.get_absolute_url() for one in (made, made.decree_file, made.successor)]
     assert [Client().get(url).status_code for url in urls] == [404] * 3
-    actions.publish_succession(succession=made, **w.by)
+    actions.WORKFLOW.publish(item=made, **w.by)
     assert [one.status_code for one in map(Client().get, urls) if one.getvalue()] == [200] * 3
 
     w.chief.post(step("correct", made), DECREE | {"gazette": "Gaceta 7", "reason": "Faltaba el número."})
@@ -261,7 +263,7 @@ def test_a_draft_its_file_and_its_new_successor_are_private_and_a_citation_is_co
 @pytest.mark.postgres
 def test_a_scanned_decree_is_private_until_somebody_has_seen_it(w: Any) -> None:
     made = draft(w.old, w.heir, upload=SimpleUploadedFile("d.pdf", scans.draw("PDF")), **w.by)
-    actions.publish_succession(succession=made, **w.by)
+    actions.WORKFLOW.publish(item=made, **w.by)
     assert Client().head(made.decree_file.get_absolute_url()).status_code == 403
 
     w.chief.post(made.decree_file.screening.get_absolute_url(), {"shows_personal_data": "no"})

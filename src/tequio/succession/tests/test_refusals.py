@@ -36,7 +36,7 @@ def test_what_it_holds_goes_to_a_successor_that_its_draft_names(world, at):
     draft = worlds.draft(bodies.culture, bodies.participation, **by)
     with refused("among the successors"):
         actions.allot_holdings(succession=draft, choices={"post": bodies.monitoring.public_id}, **by)
-    actions.delete_succession(succession=draft, **by)
+    actions.WORKFLOW.delete(item=draft, **by)
     with refused("removed it meanwhile"):
         actions.allot_holdings(succession=draft, choices={}, **by)
 

@@ -47,6 +47,6 @@ def end(
     if choices:
         chosen = {name: heir.public_id for name, heir in choices.items()}
         actions.allot_holdings(succession=made, choices=chosen, actor=actor, at=at)
-    made = actions.publish_succession(succession=made, actor=actor, at=at)
+    made = actions.WORKFLOW.publish(item=made, actor=actor, at=at)
     institution.refresh_from_db()
     return made

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial, wraps
 from typing import Any
 
@@ -25,23 +26,44 @@ from tequio.succession.holdings.remains import find_remains
 from tequio.succession.models import Succession
 from tequio.succession.views.reading import find_succession
 from tequio.succession.vocab import ITEMS_PER_PAGE, SuccessionState
-from tequio.web.forms import WithdrawalForm, posted
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.forms import posted
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 _STEPS = (_("Decree and successors"), _("Who gets what"), _("Review and confirm"))
+_Rule = Callable[[Actor, Succession], Decision]
 _Step = Callable[[Request, Succession], HttpResponse]
 
 
-def _open_while(rule: Callable[[Actor, Succession], Decision]) -> Callable[[_Step], Callable[..., HttpResponse]]:
-    """Hand a step its succession. Whoever goes back to a step that is over is shown how the succession stands."""
+def _find_kept(request: Request, public_id: str) -> Succession:
+    require(policies.can_keep_successions(request.actor, request.jurisdiction))
+    return find_succession(request, public_id)
+
+
+def _word_step(found: Succession, step: str) -> dict[str, Any]:
+    said = _("The institution goes on as it is. To change the day or the successors, record its end anew.")
+    name = _("Call off the succession")
+    return {"title": name, "warnings": [Link(said, "")], "button": name, "done": ""}
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, _find_kept, "institution", words=_word_step)
+
+
+def _open_while(rule: _Rule, repeats: str = "") -> Callable[[_Step], Callable[..., HttpResponse]]:
+    """Hand a step its succession. Whoever goes back to a step that is over is shown how the succession stands.
+
+    So is whoever sends twice the step of the workflow that it `repeats`.
+    """
 
     def wrap(step: _Step) -> Callable[..., HttpResponse]:
         @wraps(step)
         def view(request: Request, public_id: str) -> HttpResponse:
-            require(policies.can_keep_successions(request.actor, request.jurisdiction))
-            found = find_succession(request, public_id)
-            if not (allowed := rule(request.actor, found)) and request.method == "GET":
+            found = _find_kept(request, public_id)
+            is_forgiven = request.method == "GET" or (
+                repeats and actions.WORKFLOW.can_request(request.actor, found, repeats)
+            )
+            if not (allowed := rule(request.actor, found)) and is_forgiven:
                 return redirect(found)
             require(allowed)
             return step(request, found)
@@ -94,13 +116,13 @@ def allot_holdings(request: Request, found: Succession) -> HttpResponse:
 
 
 @login_required
-@_open_while(policies.can_change_draft)
+@_open_while(policies.can_change_draft, "publish")
 def review_succession(request: Request, found: Succession) -> HttpResponse:
     """Say all that will happen, and make it public."""
     return answer_form(
         request,
         ConfirmationForm(posted(request)),
-        partial(actions.publish_succession, succession=found),
+        partial(actions.WORKFLOW.publish, item=found),
         then=redirect,
         done=_("The succession is public."),
         template="succession/review.html",
@@ -123,23 +145,11 @@ def correct_citation(request: Request, found: Succession) -> HttpResponse:
 
 
 @login_required
-@_open_while(policies.can_allot_holdings)
+@_open_while(policies.can_allot_holdings, "withdraw")
 def call_off(request: Request, found: Succession) -> HttpResponse:
-    """Call off what was announced, or delete a draft."""
-    back = Link(found, found.get_absolute_url())
-    if not found.is_public:
-        delete = partial(actions.delete_succession, succession=found)
-        return ask_to_delete(request, delete, name=found, back=back, then=found.institution.get_absolute_url())
-    return answer_form(
-        request,
-        WithdrawalForm(posted(request)),
-        partial(actions.call_off_succession, succession=found),
-        title=_("Call off the succession"),
-        lede=_("The institution goes on as it is. To change the day or the successors, record its end anew."),
-        button=_("Call off the succession"),
-        is_danger=True,
-        back=back,
-    )
+    """Call off what was announced; in 0.2.0 this address also deleted a draft."""
+    pages = replace(PAGES, find=lambda _request: found)
+    return pages.withdraw(request) if found.is_public else pages.delete(request)
 
 
 def _describe_step(body: Institution, step: int) -> dict[str, Any]:

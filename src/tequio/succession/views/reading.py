@@ -10,7 +10,7 @@ from tequio.kit.clock import now
 from tequio.kit.dataset import PAGE
 from tequio.people.queries import Request, answering_today
 from tequio.record import queries as record
-from tequio.succession import policies, queries
+from tequio.succession import actions, policies, queries
 from tequio.succession.holdings import held_kinds
 from tequio.succession.lists import describe_passed, read_passed
 from tequio.succession.models import Succession
@@ -22,16 +22,18 @@ from tequio.web.page import page
 def show_succession(request: Request, public_id: str) -> HttpResponse:
     """Show who answers today, by which decree, and the public things that changed hands."""
     found = find_succession(request, public_id)
-    passed = queries.find_passed([found])
+    passed = queries.find_passed([found]) if found.is_public else []
+    heirs = found.successors if found.is_public else []
     return page(
         request,
         "succession/succession.html",
         succession=found,
         heir=answering_today(found.successor),
         passed=[(kind, rows) for kind in held_kinds() if (rows := [one for one in passed if one.kind == kind.code])],
-        unstaffed=queries.find_unstaffed(found.successors, on=request.jurisdiction.day_of(now())),
+        unstaffed=queries.find_unstaffed(heirs, on=request.jurisdiction.day_of(now())),
         mark=record.about(found.urn) if found.is_public else None,
         may_publish=policies.can_change_draft(request.actor, found),
+        obstacle="" if found.is_public else actions.WORKFLOW.find_obstacle(found, "publish", now()),
         may_call_off=policies.can_call_off(request.actor, found),
         may_correct=policies.can_correct_citation(request.actor, found),
     )
