@@ -69,9 +69,9 @@ def test_an_edit_is_proven_and_erased_and_the_old_words_cannot_come_back(world: 
 def test_a_withdrawn_draft_keeps_its_hash_and_its_reason(world: SimpleNamespace) -> None:
     by = {"actor": world.coordination, "at": MONDAY}
     assert list_accused(world) == set()
-    actions.withdraw_draft(draft=queries.newest_draft(world.guide), reason="Era otro archivo.", **by)
+    actions.DRAFT_WORKFLOW.withdraw(item=queries.newest_draft(world.guide), reason="Era otro archivo.", **by)
     final = actions.issue_final(document=worlds.written(world, MONDAY), **by)
-    actions.withdraw_draft(draft=final, reason="No es la que se aprobó.", **by)
+    actions.DRAFT_WORKFLOW.withdraw(item=final, reason="No es la que se aprobó.", **by)
     assert list_accused(world) == set()
     worlds.reissue(world, world.guide, MONDAY)
     assert list_accused(world) == set()

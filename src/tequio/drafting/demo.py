@@ -29,7 +29,7 @@ def tell_document(plan: ActionPlan, told: Told, who: Told) -> None:
         "authors": [Institution.objects.listed().get(jurisdiction=place, name=name) for name in told["authors"]],
         "commitment": Commitment.objects.filter(plan=plan).order_by("pk")[told["commitment"] - 1],
     }
-    document = actions.begin_document(jurisdiction=place, values=values, **who)
+    document = actions.WORKFLOW.draft(jurisdiction=place, values=values, **who)
     actions.save_text(document=document, lines=read_marks("\n".join(told["text"])), **who)
 
 

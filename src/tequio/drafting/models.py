@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
@@ -10,16 +12,16 @@ from tequio.drafting.events import DocumentPassedOn
 from tequio.drafting.vocab import LONGEST_TITLE, Genre, Line, Phase, Style
 from tequio.kit import ids
 from tequio.kit.route import make_slug
-from tequio.people.models import Inheritable, Institution, Jurisdiction
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Publishable
+from tequio.people.vocab import Publicity
 from tequio.plans.models import Commitment
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
-class Document(models.Model):
+class Document(Publishable):
     """A text that institutions write together, draft after draft (R105). Whoever changes it locks this row first."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="documents")
     title = models.CharField(_("title"), max_length=LONGEST_TITLE)
     summary = models.TextField(blank=True)
@@ -32,8 +34,6 @@ class Document(models.Model):
     aliases = models.JSONField(default=list, blank=True)
     isbn = models.CharField(max_length=13, blank=True)
     print_run = models.PositiveIntegerField(null=True, blank=True)
-    # Why these were last corrected: public.
-    reason = models.TextField(blank=True)
     phase = models.CharField(max_length=12, choices=Phase.choices, default=Phase.DRAFT)
     # The last day in time of the phase that takes comments.
     closes_on = models.DateField(null=True, blank=True)
@@ -73,12 +73,19 @@ class Document(models.Model):
         return make_slug(self.title) or "documento"
 
     @property
-    def urn(self) -> str:
-        return record.urn("document", self.public_id)
+    def state(self) -> str:  # type: ignore[override]
+        return Publicity.PUBLISHED if self.published_at else Publicity.DRAFT
 
-    @property
-    def is_public(self) -> bool:
-        return self.published_at is not None
+    def get_step_url(self, step: str) -> str:
+        return self.address({"publish": "issue", "change": "details"}.get(step, step))
+
+    def move_to(self, state: str, reason: str = "") -> None:
+        """Stay as it is: only issuing a draft makes it public."""
+
+    def count_change(self, reason: str, revision: int | None) -> None:
+        """Take the reason for other details; its `revision` stays, so whoever is writing its text can still save."""
+        super().count_change(reason, revision)
+        self.revision -= 1
 
     @property
     def authorships(self) -> models.QuerySet[Authorship]:
@@ -119,10 +126,11 @@ class Paragraph(models.Model):
         return record.urn("paragraph", self.public_id)
 
 
-class Draft(models.Model):
+class Draft(Publishable):
     """A document's whole text: the private working copy until it is issued, and then never changed."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    revision = 0  # no column: its document counts the changes
+    reason = ""  # no column: its document says why it was withdrawn
     document = models.ForeignKey(Document, on_delete=models.CASCADE, related_name="drafts")
     number = models.PositiveSmallIntegerField()
     # That of its document when it was issued.
@@ -155,9 +163,26 @@ class Draft(models.Model):
         """The JSON whose hash the record cites."""
         return self.document.address("draft_json", self.number)
 
+    def get_step_url(self, step: str) -> str:
+        return self.document.address(step, self.number) if step == "withdraw" else self.document.get_step_url(step)
+
     @property
-    def urn(self) -> str:
-        return record.urn("draft", self.public_id)
+    def jurisdiction(self) -> Jurisdiction:  # type: ignore[override]
+        return self.document.jurisdiction
+
+    @property
+    def envelope(self) -> dict[str, Any]:
+        return self.document.envelope
+
+    @property
+    def state(self) -> str:
+        if self.is_withdrawn:
+            return Publicity.WITHDRAWN
+        return Publicity.PUBLISHED if self.is_issued else Publicity.DRAFT
+
+    @state.setter
+    def state(self, state: str) -> None:
+        self.is_withdrawn = state == Publicity.WITHDRAWN
 
     @property
     def label(self) -> str:

@@ -54,15 +54,17 @@ def can_issue_final(actor: Actor, document: Document) -> Decision:
     return _IS_FINAL if allowed and document.phase == Phase.FINAL else allowed
 
 
+def can_keep_draft(actor: Actor, draft: Draft) -> Decision:
+    """Answer for a draft: its authors, in every phase; for the final version, only the coordination."""
+    if draft.is_final:
+        return can_keep_documents(actor, draft.document.jurisdiction_id)
+    return can_open_workbench(actor, draft.document)
+
+
 def can_withdraw_draft(actor: Actor, draft: Draft) -> Decision:
-    """Withdraw an issued draft: its authors, in every phase; the final version, only the coordination."""
-    document = draft.document
-    allowed = (
-        can_keep_documents(actor, document.jurisdiction_id) if draft.is_final else can_open_workbench(actor, document)
-    )
-    if allowed and (draft.is_withdrawn or not draft.is_issued):
-        return no(_("This draft is not public, so there is nothing to withdraw."))
-    return allowed
+    """Withdraw an issued draft: whoever answers for it."""
+    nothing = no(_("This draft is not public, so there is nothing to withdraw."))
+    return can_keep_draft(actor, draft) and (YES if draft.stands else nothing)
 
 
 def can_change_phase(actor: Actor, document: Document) -> Decision:
@@ -99,13 +101,6 @@ def can_end_answering(document: Document) -> Decision:
         waiting,
     )
     return no(said % {"n": waiting})
-
-
-def can_delete_document(actor: Actor, document: Document) -> Decision:
-    """Delete a document of which no draft was ever issued."""
-    if document.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_keep_documents(actor, document.jurisdiction_id)
 
 
 def can_take_comments(document: Document) -> Decision:

@@ -13,7 +13,7 @@ from django.utils import translation
 from tequio.consultations.cocreation.actions import note_consolidation
 from tequio.consultations.cocreation.policies import can_consolidate_tables
 from tequio.drafting import events
-from tequio.drafting.actions.documents import begin_document
+from tequio.drafting.actions.documents import WORKFLOW
 from tequio.drafting.actions.writing import save_text
 from tequio.drafting.models import Document
 from tequio.drafting.vocab import Line, Style
@@ -28,10 +28,10 @@ _STYLES = {"inputs": Style.ITEM, "proposals": Style.STEP}
 
 @transaction.atomic
 def begin_from_tables(*, gathering: Gathering, values: Mapping[str, Any], actor: Actor, at: datetime) -> Document:
-    """Begin a document, as begin_document does, whose working copy is all that a gathering's public tables say."""
+    """Begin a document whose working copy is all that a gathering's public tables say."""
     require(can_consolidate_tables(actor, gathering))
     place = gathering.jurisdiction
-    document = begin_document(jurisdiction=place, values=values, actor=actor, at=at)
+    document = WORKFLOW.draft(jurisdiction=place, values=values, actor=actor, at=at)
     with translation.override(settings.LANGUAGE_CODE):
         lines = list(_write_tables(gathering))
     save_text(document=document, lines=lines, actor=actor, at=at)

@@ -12,32 +12,55 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.drafting import events, policies, queries
 from tequio.drafting.actions._locking import lock_document
+from tequio.drafting.actions.issuing import issue_draft
 from tequio.drafting.models import Document, Draft
 from tequio.drafting.vocab import LONGEST_SUMMARY, LONGEST_TITLE, MOST_ALIASES, OF_THE_EDITION, Genre, Phase
 from tequio.kit.actor import Actor
-from tequio.kit.canonical import hash_text
-from tequio.kit.policy import Refused, require
-from tequio.kit.reason import take_reason
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import fold, tidy
-from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
+from tequio.people.actions import Workflow
 
 _BESIDE_ISBN = re.compile(r"^ISBN(-1[03])?:?|[\s.\u2010-\u2015-]")
 
 
-@transaction.atomic
-def begin_document(*, jurisdiction: Jurisdiction, values: Mapping[str, Any], actor: Actor, at: datetime) -> Document:
-    """Begin a document with an empty working copy; it is private until its first draft is issued.
+class DocumentWorkflow(Workflow[Document]):
+    """The life of a document. It is private until its first draft is issued; only its drafts are withdrawn."""
 
-    `values` has title and authors and, if there are any, summary, kind, aliases, commitment, isbn and print_run.
-    """
-    require(policies.can_keep_documents(actor, jurisdiction))
-    document = Document(jurisdiction=jurisdiction)
-    _fill_document(document, {"authors": (), **values})
-    Draft.objects.create(document=document, number=1)
-    trace = events.DocumentDescribed(tenant=jurisdiction.urn, subject=document.urn, after={"title": document.title})
-    audit(trace, actor=actor, at=at)
-    return document
+    model = Document
+    drafted, deleted = events.DocumentDescribed, events.DocumentDeleted
+    published, corrected = events.DraftIssued, events.DocumentCorrected
+
+    def can_keep(self, actor: Actor, item: Document) -> Decision:
+        return policies.can_keep_documents(actor, item.jurisdiction_id)
+
+    def lock(self, item: Document) -> Document:
+        return lock_document(item)
+
+    def fill(self, item: Document, values: Mapping[str, Any], at: datetime) -> None:
+        """Give it title and authors and, if there are any, summary, kind, aliases, commitment, isbn and print_run."""
+        if item.phase == Phase.FINAL and set(values) - set(OF_THE_EDITION):
+            raise Refused(None, _("This document is final: it cannot be changed."))
+        if item.pk:
+            _fill_document(item, values)
+        else:
+            _fill_document(item, {"authors": (), **values})
+            Draft.objects.create(document=item, number=1)
+
+    def hash_words(self, item: Document) -> str:
+        return queries.write_details(item)[1]
+
+    def describe_facts(self, item: Document) -> dict[str, Any]:
+        return {"details": lambda: self.hash_words(item)}
+
+    @transaction.atomic
+    def publish(self, *, item: Document, actor: Actor, at: datetime, **more: Any) -> Document:
+        """Issue its first draft; `more` is for `issue_draft`."""
+        item = self.lock(item)
+        require(self.can_request(actor, item, "publish"))
+        return item if item.is_public else issue_draft(document=item, **more, actor=actor, at=at).document
+
+
+WORKFLOW = DocumentWorkflow()
 
 
 @transaction.atomic
@@ -52,39 +75,18 @@ def change_details(
 ) -> Document:
     """Change what is said of a document; once it is public, with a reason. A reason alone changes nothing.
 
-    `values` has some of those of begin_document; of a final document, only those of its edition. Raises Refused if the
-    hash of its details is no longer the one that was `seen`.
+    Of a final document, only its edition changes. Raises Refused if the hash of its details is no longer the one that
+    was `seen`.
     """
-    document = lock_document(document)
-    require(policies.can_keep_documents(actor, document.jurisdiction))
-    if document.phase == Phase.FINAL and set(values) - set(OF_THE_EDITION):
-        raise Refused(None, _("This document is final: it cannot be changed."))
-    before = queries.write_details(document)[1]
-    _fill_document(document, values)
-    details = queries.write_details(document)[1]
-    if details == before:
+    document = WORKFLOW.lock(document)
+    require(WORKFLOW.can_change(actor, document))
+    before = WORKFLOW.hash_words(document)
+    WORKFLOW.fill(document, values, at)
+    if WORKFLOW.hash_words(document) == before:
         return document
     if seen not in (None, before):
         raise Refused(None, _("Somebody else saved this meanwhile: look at it again before you save."))
-    about: dict[str, Any] = {"tenant": document.jurisdiction.urn, "subject": document.urn}
-    if document.is_public:
-        document.reason = take_reason(reason)
-        document.save(update_fields=["reason"])
-        record(events.DocumentCorrected(**about, details=details, why=hash_text(document.reason)), actor=actor, at=at)
-    else:
-        audit(events.DocumentDescribed(**about, after={"title": document.title}), actor=actor, at=at)
-    return document
-
-
-@transaction.atomic
-def delete_document(*, document: Document, actor: Actor, at: datetime) -> None:
-    """Delete a document that was never public, with its working copy."""
-    document = lock_document(document)
-    require(policies.can_delete_document(actor, document))
-    place, before = document.jurisdiction.urn, {"title": document.title}
-    trace = events.DocumentDeleted(tenant=place, subject=document.urn, before=before)
-    document.delete()
-    audit(trace, actor=actor, at=at)
+    return WORKFLOW.save_revision(document, reason, None, actor, at)
 
 
 def _fill_document(document: Document, values: Mapping[str, Any]) -> None:

@@ -23,9 +23,47 @@ from tequio.kit.locking import reload_row
 from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.plain.measuring import measure
 from tequio.plans.queries import review_days
 from tequio.record.actions import record
+
+
+class DraftWorkflow(Workflow[Draft]):
+    """How an issued draft is withdrawn: its number, its hash and the reason stay, and so does all that was said.
+
+    The document keeps its phase and its last day, but a final one is closed again, with that text as its working copy.
+    """
+
+    model = Draft
+    published, withdrawn = events.DraftIssued, events.DraftWithdrawn
+
+    def can_keep(self, actor: Actor, item: Draft) -> Decision:
+        return policies.can_keep_draft(actor, item)
+
+    def can_withdraw(self, actor: Actor, item: Draft) -> Decision:
+        return policies.can_withdraw_draft(actor, item)
+
+    def lock(self, item: Draft) -> Draft:
+        return reload_row(lock_document(item.document).drafts, item.pk)
+
+    def hash_words(self, item: Draft) -> str:
+        return item.sha256
+
+    def describe_facts(self, item: Draft) -> dict[str, Any]:
+        return {"draft": item.urn, "number": item.number, "phase": item.document.phase}
+
+    def prepare(self, item: Draft, step: str, actor: Actor, at: datetime) -> None:
+        document, day = item.document, item.jurisdiction.day_of(at).isoformat()
+        if item.is_final:
+            document.phase = Phase.CLOSED
+            _begin_working_copy(item)
+        document.withdrawals.insert(0, {"number": item.number, "on": day, "sha256": item.sha256, "reason": item.reason})
+        document.is_blank = not queries.issued_drafts(document).exclude(pk=item.pk).exists()
+        document.save()
+
+
+DRAFT_WORKFLOW = DraftWorkflow()
 
 
 @transaction.atomic
@@ -74,40 +112,6 @@ def issue_final(
     document.phase, document.closes_on = Phase.FINAL, None
     record(events.FinalVersionIssued(**_freeze_draft(document, draft, changes, at)), actor=actor, at=at)
     return draft
-
-
-@transaction.atomic
-def withdraw_draft(*, draft: Draft, reason: str, actor: Actor, at: datetime) -> Document:
-    """Take an issued draft from public view; its number, its hash and the reason stay, and so does all that was said.
-
-    The document keeps its phase and its last day, but a final one is closed again, with that text as its working copy.
-    """
-    document = lock_document(draft.document)
-    draft = reload_row(document.drafts, draft.pk)
-    require(policies.can_withdraw_draft(actor, draft))
-    why, place = take_reason(reason), document.jurisdiction
-    draft.is_withdrawn = True
-    draft.save(update_fields=["is_withdrawn"])
-    if draft.is_final:
-        document.phase = Phase.CLOSED
-        _begin_working_copy(draft)
-    told = {"number": draft.number, "on": place.day_of(at).isoformat(), "sha256": draft.sha256, "reason": why}
-    document.withdrawals, document.is_blank = (
-        [told, *document.withdrawals],
-        not queries.issued_drafts(document).exists(),
-    )
-    document.save()
-    fact = events.DraftWithdrawn(
-        tenant=place.urn,
-        subject=document.urn,
-        draft=draft.urn,
-        number=draft.number,
-        phase=document.phase,
-        text=draft.sha256,
-        why=hash_text(why),
-    )
-    record(fact, actor=actor, at=at)
-    return document
 
 
 @transaction.atomic

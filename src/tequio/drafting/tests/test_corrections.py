@@ -133,7 +133,7 @@ def test_a_withdrawn_draft_is_read_nowhere_and_its_comments_stay(world, client, 
     assert "Era otro archivo." in client.get(document.get_absolute_url()).text
     assert all(one.text in client.get(document.address("comments")).text for one in said)
     assert queries.count_waiting(document) == 2
-    assert author.get(url).status_code == 403
+    assert author.get(url).url == document.address("draft", 2)
 
     worlds_margins.take_in(world, said[0], at, worlds_margins.anchor_of(document, "elige"))
     third = worlds.reissue(world, document, at)
@@ -148,7 +148,9 @@ def test_without_a_draft_nobody_comments_until_the_next(world, client, at) -> No
     worlds_margins.comment(document, at)
     by = {"actor": world.coordination, "at": at}
 
-    document = actions.withdraw_draft(draft=queries.newest_draft(document), reason="Era otro archivo.", **by)
+    document = actions.DRAFT_WORKFLOW.withdraw(
+        item=queries.newest_draft(document), reason="Era otro archivo.", **by
+    ).document
 
     assert "Zacualpan" not in read_everything(document, [anchor])
     assert "Era otro archivo." in client.get(document.get_absolute_url()).text
@@ -170,11 +172,11 @@ def test_a_wrong_final_version_is_withdrawn_by_the_coordination_and_issued_again
     document, by = worlds.issued(world, at), {"actor": world.coordination, "at": at}
     final = actions.issue_final(document=worlds.rewrite(world, document, at, WRONG), changes="Otro.", **by)
     with pytest.raises(Denied):
-        actions.withdraw_draft(draft=final, reason="Error.", actor=world.liaison, at=at)
+        actions.DRAFT_WORKFLOW.withdraw(item=final, reason="Error.", actor=world.liaison, at=at)
     with pytest.raises(Refused):
-        actions.withdraw_draft(draft=final, reason=" ", **by)
+        actions.DRAFT_WORKFLOW.withdraw(item=final, reason=" ", **by)
 
-    document = actions.withdraw_draft(draft=final, reason="No es la que se aprobó.", **by)
+    document = actions.DRAFT_WORKFLOW.withdraw(item=final, reason="No es la que se aprobó.", **by).document
 
     assert (document.phase, queries.lines_of(queries.working_copy(document))) == ("closed", queries.lines_of(final))
     again = actions.issue_final(document=worlds.rewrite(world, document, at), changes="La aprobada.", **by)

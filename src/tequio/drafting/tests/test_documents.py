@@ -39,7 +39,7 @@ def test_details_are_kept_and_only_a_change_of_public_ones_is_a_fact(reviews):
         {"title": "Manual"},
         0,
     )
-    actions.delete_document(document=reviews.private, **reviews.by)
+    actions.WORKFLOW.delete(item=reviews.private, **reviews.by)
     assert trace_row(reviews.private).before == {"title": "Manual"}
 
 
@@ -70,11 +70,12 @@ def test_each_step_is_denied_to_whoever_has_no_part_in_it(reviews, at):
     for act in (partial(actions.save_text, lines=[]), actions.discard_changes, actions.issue_draft):
         with denied("that write this document"):
             act(document=guide, actor=reviews.other_liaison, at=at)
-    for act in (partial(actions.change_details, values={}), actions.delete_document):
-        with denied("Only the coordination"):
-            act(document=reviews.private, actor=reviews.liaison, at=at)
     with denied("Only the coordination"):
-        actions.begin_document(jurisdiction=reviews.elsewhere, values={}, **reviews.by)
+        actions.change_details(document=reviews.private, values={}, actor=reviews.liaison, at=at)
+    with denied("Only the coordination"):
+        actions.WORKFLOW.delete(item=reviews.private, actor=reviews.liaison, at=at)
+    with denied("Only the coordination"):
+        actions.WORKFLOW.draft(jurisdiction=reviews.elsewhere, values={}, **reviews.by)
     for phase in ("draft", "review", "focus-group", "closed", "final"):
         guide.phase = phase
         assert bool(policies.can_write(reviews.liaison, guide)) == (phase != "final")

@@ -89,10 +89,10 @@ def test_a_document_without_a_draft_is_private_and_can_be_deleted(world: SimpleN
     assert not record.resolve([document.urn])
     assert not record.entries_of(document.urn)
     assert not list(queries.findable_documents().read([document.urn]))
-    actions.delete_document(document=document, actor=world.coordination, at=at)
+    actions.WORKFLOW.delete(item=document, actor=world.coordination, at=at)
     assert not Paragraph.objects.exists()
     with pytest.raises(Denied):
-        actions.delete_document(document=worlds.issued(world, at), actor=world.coordination, at=at)
+        actions.WORKFLOW.delete(item=worlds.issued(world, at), actor=world.coordination, at=at)
 
 
 @pytest.mark.postgres

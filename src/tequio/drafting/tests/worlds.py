@@ -42,7 +42,7 @@ def begun(world: SimpleNamespace, at: datetime, **more: Any) -> Document:
     """Begin a guide that Culture writes."""
     values = {"title": TITLE, "summary": "Teoría breve y ejercicios.", "kind": Genre.GUIDE}
     told = values | {"authors": [world.institutions.culture]} | more
-    return actions.begin_document(jurisdiction=world.jurisdiction, values=told, actor=world.coordination, at=at)
+    return actions.WORKFLOW.draft(jurisdiction=world.jurisdiction, values=told, actor=world.coordination, at=at)
 
 
 def written(world: SimpleNamespace, at: datetime, text: str = TEXT, **more: Any) -> Document:

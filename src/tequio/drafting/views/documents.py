@@ -19,7 +19,10 @@ from tequio.people.queries import Request
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
+
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_document, lambda request, public_id: DOCUMENTS.link(request).url)
 
 
 @login_required
@@ -29,7 +32,7 @@ def begin_document(request: Request) -> HttpResponse:
     return answer_form(
         request,
         forms.DetailsForm(posted(request), jurisdiction=request.jurisdiction),
-        partial(actions.begin_document, jurisdiction=request.jurisdiction),
+        partial(actions.WORKFLOW.draft, jurisdiction=request.jurisdiction),
         title=_("Begin a document"),
         lede=_("Only its authors see it until its first draft is issued. You write its text in the next step."),
         back=DOCUMENTS.link(request),
@@ -56,15 +59,6 @@ def change_details(request: Request, public_id: str) -> HttpResponse:
     form = forms.DetailsForm(posted(request), jurisdiction=request.jurisdiction, document=document)
     save, title = partial(actions.change_details, document=document), _("Details of the document")
     return answer_form(request, form, save, title=title, back=link_workbench(document), done=_("It was saved."))
-
-
-@login_required
-def delete_document(request: Request, public_id: str) -> HttpResponse:
-    """Delete a document that was never public, after asking."""
-    document = queries.find_document(request, public_id)
-    require(policies.can_delete_document(request.actor, document))
-    delete, back = partial(actions.delete_document, document=document), link_workbench(document)
-    return ask_to_delete(request, delete, name=document, back=back, then=DOCUMENTS.link(request).url)
 
 
 @require_safe

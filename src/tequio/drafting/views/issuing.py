@@ -11,7 +11,7 @@ from typing import Any
 from django.contrib.auth.decorators import login_required
 from django.core.paginator import Paginator
 from django.http import HttpResponse
-from django.shortcuts import get_object_or_404
+from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 from django.views.decorators.http import require_safe
@@ -30,9 +30,10 @@ from tequio.plain.measuring import INFLESZ, grade_figure
 from tequio.plans.queries import review_days
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
-from tequio.web.forms import RefusableForm, WithdrawalForm, posted, question_long_period
+from tequio.web.forms import RefusableForm, posted, question_long_period
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 PER_PAGE = 25
@@ -78,13 +79,16 @@ def issue_draft(request: Request, public_id: str) -> HttpResponse:
     """Make the working copy a public draft."""
     document = queries.find_document(request, public_id)
     require(policies.can_write(request.actor, document))
+    standing = Standing(document, request.actor)
+    if request.method == "POST" and standing.is_issued:  # a second click
+        return redirect(document.address("workbench"))
     return answer_form(
         request,
         title=_("Issue a draft"),
         lede=_("Everybody can read it from now on, and it never changes. You go on writing in the working copy."),
         button=_("Issue it"),
         done=_("The draft is public now."),
-        **_offer_issuing(request, Standing(document, request.actor), forms.IssueForm, actions.issue_draft),
+        **_offer_issuing(request, standing, forms.IssueForm, actions.issue_draft),
     )
 
 
@@ -119,27 +123,26 @@ def _offer_issuing(request: Request, standing: Standing, kind: type[forms.IssueF
     }
 
 
-@login_required
-def withdraw_draft(request: Request, public_id: str, number: str) -> HttpResponse:
-    """Take an issued draft from public view, after saying what becomes of its comments and of the document."""
-    document = queries.find_document(request, public_id)
-    draft = get_object_or_404(document.drafts, number=number)
-    require(policies.can_withdraw_draft(request.actor, draft))
-    return answer_form(
-        request,
-        WithdrawalForm(posted(request)),
-        partial(actions.withdraw_draft, draft=draft),
-        title=_("Withdraw “%(name)s” from public view?") % {"name": draft.label},
-        lede=_(
+def _find_draft(request: Request, public_id: str, number: str) -> Draft:
+    return get_object_or_404(queries.find_document(request, public_id).drafts, number=number)
+
+
+def _word_withdrawal(draft: Draft, step: str) -> dict[str, Any]:
+    """Return what is read before a draft is withdrawn: what becomes of its comments, and of the document."""
+    return {
+        "title": _("Withdraw “%(name)s” from public view?") % {"name": draft.label},
+        "lede": _(
             "Nobody will read or download its text. Its number, its fingerprint and your reason stay public. "
             "This cannot be undone, but you can publish another draft."
         ),
-        warnings=[*_tell_withdrawal(draft), *_tell_followers(document)],
-        button=_("Withdraw this text"),
-        is_danger=True,
-        back=link_workbench(document),
-        done=_("The text was withdrawn. Correct the working copy before you publish it again."),
-    )
+        "warnings": [*_tell_withdrawal(draft), *_tell_followers(draft.document)],
+        "button": _("Withdraw this text"),
+        "back": link_workbench(draft.document),
+        "done": _("The text was withdrawn. Correct the working copy before you publish it again."),
+    }
+
+
+PAGES = WorkflowPages(actions.DRAFT_WORKFLOW, _find_draft, "document", words=_word_withdrawal)
 
 
 def _tell_withdrawal(draft: Draft) -> Iterator[Link]:

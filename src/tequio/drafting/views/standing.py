@@ -64,6 +64,11 @@ class Standing:
         return contributed.count_open_points(self.thread) if self.thread else 0
 
     @property
+    def is_issued(self) -> bool:
+        """Whether its newest draft already says all that its working copy does."""
+        return bool(self.newest) and not self.changes and self.lines == queries.lines_of(self.newest)
+
+    @property
     def is_listening(self) -> bool:
         """Whether it takes comments."""
         return bool(policies.can_take_comments(self.document))
