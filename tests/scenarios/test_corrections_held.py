@@ -180,9 +180,9 @@ def test_accepts_a_session_called_again_and_another_file_of_an_act(look: Any, at
     by = noting(board, held(board, at), at)
     acts.bring_paper_act(upload=upload("Otra cosa."), **by)
     act = acts.replace_paper_act(upload=upload("El acta."), reason="Era otro archivo.", **by)
-    by["session"] = worlds.called(board, at + timedelta(days=5))
-    sessions.cancel_session(reason="Por error.", **by)
-    sessions.restore_session(reason="Era otra.", **by)
+    by = {"item": worlds.called(board, at + timedelta(days=5)), "actor": board.keeper, "at": at}
+    sessions.WORKFLOW.withdraw(reason="Por error.", **by)
+    sessions.WORKFLOW.restore(reason="Era otra.", **by)
     assert look() == ""
 
     type(act).objects.update(text=act.text.replace("Era otro archivo.", ""))

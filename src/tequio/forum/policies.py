@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable
 from datetime import date, datetime
 
 from django.utils.translation import gettext_lazy as _
@@ -63,3 +64,8 @@ def is_renewable(holder: Holder) -> Decision:
     if most is not None and len(holder.renewals) >= most:
         return no(_("The procedure of this body allows no further renewal: seat somebody else."))
     return YES
+
+
+def list_unrenewable(holders: Iterable[Holder]) -> list[Holder]:
+    """Keep those whose term has an end and is not renewed again."""
+    return [one for one in holders if one.term_ends_on not in (None, date.max) and not is_renewable(one)]

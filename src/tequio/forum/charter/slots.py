@@ -14,6 +14,7 @@ from tequio.forum.charter import actions, policies
 from tequio.forum.charter.exports import print_reform
 from tequio.forum.charter.lists import CHARTERS, REFORMS
 from tequio.forum.charter.queries import charters, names
+from tequio.forum.charter.vocab import UNDER_WAY
 from tequio.forum.floor.models import Agreement
 from tequio.forum.floor.queries import undoers
 from tequio.forum.models import Body
@@ -52,8 +53,10 @@ def fill() -> None:
 def tell_rules(body: Body, actor: Actor, at: datetime) -> Panel:
     """Name the versions of a body's rules on its page, and their reforms."""
     may_keep = bodies.keeps(actor, body)
+    versions = charters.list_versions(body, body.jurisdiction.day_of(at), with_draft=may_keep)
     told = {
-        "versions": charters.list_versions(body, body.jurisdiction.day_of(at), with_draft=may_keep),
+        "versions": versions,
+        "is_under_way": any(one.charter.state in UNDER_WAY for one in versions),
         "reforms": [one for one in body.reforms.all() if one.is_public or may_keep],
         "may_keep": may_keep and not body.dissolved_on,
     }

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime, timedelta
+from typing import ClassVar
 from zoneinfo import ZoneInfo
 
 from django.db import models
@@ -26,15 +27,17 @@ from tequio.forum.sessions.vocab import (
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE, Threshold
 from tequio.kit import clock, ids
 from tequio.kit.ordinal import write_alphabetic, write_ordinal, write_roman
+from tequio.kit.policy import YES, Decision, no
 from tequio.kit.route import address_of
-from tequio.people.models import Jurisdiction
-from tequio.record import queries as record
+from tequio.people.models import Jurisdiction, Publishable
 
 
-class Session(models.Model):
+class Session(Publishable):
     """A session of a body (R070). One on second call has the number of its `first_call`."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    PUBLISHED, WITHDRAWN = SessionState.CALLED, SessionState.CANCELLED
+    reason = ""  # its amendments hold them all
+
     body = models.ForeignKey(Body, on_delete=models.PROTECT, related_name="sessions")
     kind = models.CharField(_("kind"), max_length=16, choices=SessionKind.choices, default=SessionKind.ORDINARY)
     number = models.PositiveSmallIntegerField(_("number"))
@@ -67,10 +70,9 @@ class Session(models.Model):
     notice_given = models.PositiveSmallIntegerField(null=True, blank=True)
     notice_in_working_days = models.BooleanField(default=True)
     short_notice = models.TextField(blank=True)
-    # How often the call changed after it left (SEQUENCE of RFC 5545), and when last; how often its form was saved.
+    # How often the call changed after it left (SEQUENCE of RFC 5545), and when last.
     sequence = models.PositiveIntegerField(default=0)
     changed_at = models.DateTimeField(default=clock.now)
-    revision = models.PositiveIntegerField(default=0)
 
     # What `floor` writes: how many steps it has, and the rules and seats that it is judged by from the opening on.
     steps = models.PositiveIntegerField(default=0)
@@ -80,6 +82,8 @@ class Session(models.Model):
     closed_at = models.DateTimeField(null=True, blank=True)
     # When its act was frozen: nothing of it changes afterwards.
     sealed_at = models.DateTimeField(null=True, blank=True)
+
+    objects: ClassVar[models.Manager[Session]]
 
     class Meta:
         ordering = ["-starts_at", "-pk"]
@@ -96,8 +100,12 @@ class Session(models.Model):
         """Return one of its pages, by the name of the address; needs its body and place at hand."""
         return address_of(f"forum:{name}", self.jurisdiction.slug, self.public_id)
 
+    def get_step_url(self, step: str) -> str:
+        verb = {"publish": "call", "change": "edit", "withdraw": "cancel"}.get(step, step)
+        return self.address(f"{verb}_session")
+
     @property
-    def jurisdiction(self) -> Jurisdiction:
+    def jurisdiction(self) -> Jurisdiction:  # type: ignore[override]
         return self.body.jurisdiction
 
     @property
@@ -105,12 +113,8 @@ class Session(models.Model):
         return write_roman(self.number)
 
     @property
-    def urn(self) -> str:
-        return record.urn("session", self.public_id)
-
-    @property
-    def is_public(self) -> bool:
-        return self.state != SessionState.DRAFT
+    def is_withdrawable(self) -> Decision:
+        return YES if self.stands else no(_("Only a session that was called and has not begun can be cancelled."))
 
     @property
     def has_fixed_numerals(self) -> bool:

@@ -32,30 +32,6 @@ def can_call_session(actor: Actor, session: Session) -> Decision:
     return can_change_body(actor, session.body)
 
 
-def can_delete_session(actor: Actor, session: Session) -> Decision:
-    """Delete a draft."""
-    if session.is_public:
-        return no(_("This session is public, so it cannot be deleted."))
-    return can_keep_body(actor, session.body)
-
-
-def can_cancel_session(actor: Actor, session: Session) -> Decision:
-    """Cancel a session that was called and has not begun."""
-    if session.state != SessionState.CALLED:
-        return no(_("Only a session that was called and has not begun can be cancelled."))
-    return can_keep_body(actor, session.body)
-
-
-def can_restore_session(actor: Actor, session: Session, at: datetime) -> Decision:
-    """Take back a cancellation: before the hour of the session, and while no other has its number."""
-    if session.state != SessionState.CANCELLED or session.starts_at <= at:
-        return no(_("Only the cancellation of a session that is still to come can be taken back."))
-    same = session.body.sessions.filter(kind=session.kind, number=session.number, starts_at__year=session.on.year)
-    if same.exclude(state__in=(SessionState.CANCELLED, SessionState.NOT_HELD)).exists():
-        return no(_("Another session has its number by now."))
-    return can_change_body(actor, session.body)
-
-
 def can_send_call(actor: Actor, session: Session) -> Decision:
     """Mail the call to whoever lacks it, while the session is still to come."""
     if session.state != SessionState.CALLED or session.is_retold:

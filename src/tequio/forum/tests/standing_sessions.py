@@ -18,7 +18,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.session_lacking = actions.retell_session(session=past, **by)
     world.session_guest = note_arrival(capacity="guest", title="Jefatura de Archivo", session=past, **by).attendee
     declare_not_held(session=past, **by)
-    actions.cancel_session(session=worlds_calling.convened(board, at), reason="Contingencia ambiental", **by)
+    actions.WORKFLOW.withdraw(item=worlds_calling.convened(board, at), reason="Contingencia ambiental", **by)
     world.session_coming = session = worlds_calling.convened(board, at, mode="both", remote_url="https://v.example/1")
     world.agenda_point = session.items.get(kind="specific")
     world.agenda_letter = item = worlds_calling.lettered(board, session, at, "Informe anual")

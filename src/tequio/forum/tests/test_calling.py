@@ -178,7 +178,7 @@ def test_a_move_raises_the_sequence_and_cancelled_stays_cancelled(world: SimpleN
     assert deliver(AT + 2 * QUIET) == {}
     with pytest.raises(Refused):
         actions.change_session(session=session, values={"venue": "Otra"}, revision=0, reason="Tarde", **world.who)
-    actions.cancel_session(session=session, reason="Contingencia", **world.who)
+    actions.WORKFLOW.withdraw(item=session, reason="Contingencia", **world.who)
     method, event = read_invitation(deliver(AT)["suplente@nl.example"])
     assert (method, event["uid"], event["sequence"]) == ("CANCEL", session.urn, 2)
     with pytest.raises(Denied):
@@ -253,7 +253,7 @@ def test_the_desk_and_its_calendar_hold_the_sessions_of_a_seat(world: SimpleName
         url = reverse("portal:calendar_ics", args=[open_calendar(officer=world.liaison, actor=world.liaison, at=AT)])
         (event,) = read_calendar(Client().get(url).content).events
         assert (event["uid"], event.start, event["location"]) == (session.urn, SATURDAY, VIDEO)
-        actions.cancel_session(session=session, reason="Contingencia", **world.who)
+        actions.WORKFLOW.withdraw(item=session, reason="Contingencia", **world.who)
         assert read_calendar(Client().get(url).content).events[0]["status"] == "CANCELLED"
     assert owed(world.liaison) == []
 
@@ -328,7 +328,7 @@ def test_a_move_says_the_day_that_was_and_a_cancelled_paper_calls_nobody(world: 
     actions.change_session(session=session, values={"starts_at": SATURDAY}, reason="No hay sala", **world.who)
     assert "empezar el 23 de enero de 2020 a las 12" in deliver(AT)["suplente@nl.example"].body
     assert all(words in printed() for words in ("convoca a sus", "Quién convoca", "10:00, hora de Nuevo León"))
-    actions.cancel_session(session=session, reason="Contingencia", **world.who)
+    actions.WORKFLOW.withdraw(item=session, reason="Contingencia", **world.who)
     assert [words in printed() for words in ("se canceló", "convoca a sus", "Quién convoca")] == [True, False, False]
 
 

@@ -106,7 +106,7 @@ def test_a_call_and_each_change_are_stated_with_their_notice(w):
     saved(what_if(partial(change, values={"room": "2"}), session, steps=1), notice_given=7, changed_at=AT + 4 * DAY)
     saved(change(values={"starts_at": AT + 6 * DAY}, short_notice="Urge."), notice_given=2, short_notice="Urge.")
     stated(session, "call-changed", change="moved", sequence=2, on="2023-06-18")
-    stated(actions.cancel_session(reason="Lluvia.", **w.by), "session-cancelled", on="2023-06-18")
+    stated(actions.WORKFLOW.withdraw(item=w.session, reason="Lluvia.", **w.who), "session-cancelled", on="2023-06-18")
     holds(exports.make_meeting(reread(session)), revision=3, is_cancelled=True, starts_at=AT + 6 * DAY)
     assert len(w.sent) == 6
     assert each(session.amendments.all(), "was_at") == [None, AT + 7 * DAY, None]
@@ -284,7 +284,7 @@ def test_a_paper_is_one_thing_of_this_site_and_its_file_is_private_until_the_cal
     other = add(upload=upload("Dos"))
     actions.remove_item(item=item, **w.who)
     assert list(File.objects.all()) == [other.file]
-    actions.delete_session(**w.by)
+    actions.WORKFLOW.delete(item=w.session, **w.who)
     assert (File.objects.count(), w.body.sessions.count()) == (0, 0)
 
 

@@ -45,6 +45,7 @@ def test_a_session_is_called_once_and_says_where(world, at):
     with refused("take part remotely", "remote_url"):
         convened(world, at, mode="both")
     session = convened(world, at, mode="remote", venue="", remote_url="https://example.org/sala")
+    floor.declare_not_held(session=session, actor=world.who["actor"], at=session.starts_at)
     with denied("called already"):
         actions.call_session(session=session, **world.who)
 
@@ -53,8 +54,8 @@ def test_a_draft_is_not_opened_and_a_deleted_one_is_not_called(world, at):
     session = drafted(world, at)
     with denied("not been called yet"):
         floor.open_session(session=session, **world.who)
-    actions.delete_session(session=session, **world.who)
-    with refused("draft was deleted"):
+    actions.WORKFLOW.delete(item=session, **world.who)
+    with refused("removed it meanwhile"):
         actions.call_session(session=session, **world.who)
 
 

@@ -80,9 +80,10 @@ def test_each_state_of_a_session_allows_its_own_steps(w):
     for may, states in (
         (calling.can_change_session, "draft called"),
         (calling.can_call_session, "draft"),
-        (calling.can_delete_session, "draft"),
+        (sessions.WORKFLOW.can_delete, "draft"),
         (calling.can_order_agenda, "draft"),
-        (calling.can_cancel_session, "called"),
+        (sessions.WORKFLOW.can_withdraw, "called"),
+        (sessions.WORKFLOW.can_restore, "cancelled"),
         (calling.can_send_call, "called"),
         (calling.can_call_again, "not-held"),
         (calling.can_write_agenda, "draft called open suspended"),

@@ -48,6 +48,7 @@ def show_body(request: Request, public_id: str, slug: str) -> HttpResponse:
         description=body.purpose,
         may_change=may_change,
         buttons=may_change and PAGES.offer(request, body),
+        is_dissoluble=may_change and body.is_public and policies.has_nothing_under_way(body),
         panels=queries.panels_of(body, request.actor, at),
         mark=record.about(body.urn) if body.is_public else None,
         **_tell_members(body, at),
@@ -104,7 +105,8 @@ def show_terms(request: Request, public_id: str) -> HttpResponse:
     today = body.jurisdiction.day_of(at)
     terms = [members.measure_term(one, today) for one in sorted(holders, key=lambda one: one.term_ends_on or date.max)]
     may_change = policies.can_change_body(request.actor, body)
-    return page(request, "forum/terms.html", body=body, terms=terms, may_change=may_change)
+    barred = policies.list_unrenewable(holders if may_change else [])
+    return page(request, "forum/terms.html", body=body, terms=terms, may_change=may_change, unrenewable=barred)
 
 
 @login_required

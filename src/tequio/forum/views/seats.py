@@ -38,14 +38,17 @@ def show_seat(request: Request, public_id: str) -> HttpResponse:
     """Show who holds a seat, who did before, and by which letter each was named."""
     seat, at = queries.find_seat(request, public_id), now()
     may_change = policies.can_change_body(request.actor, seat.body)
+    titulars, substitutes = (members.list_chain(seat, one) for one in (Capacity.TITULAR, Capacity.SUBSTITUTE))
     return page(
         request,
         "forum/seat.html",
         seat=seat,
         body=seat.body,
         today=seat.body.jurisdiction.day_of(at),
-        titulars=members.list_chain(seat, Capacity.TITULAR),
-        substitutes=members.list_chain(seat, Capacity.SUBSTITUTE),
+        titulars=titulars,
+        substitutes=substitutes,
+        unrenewable=policies.list_unrenewable([*titulars, *substitutes]),
+        has_ended=read_obstacle(request, lambda: check_seat_stands(seat, at)),
         may_change=may_change,
         may_correct=may_change or policies.can_keep_body(request.actor, seat.body),
         may_name=may_change or policies.can_name_substitute(request.actor, seat, at),

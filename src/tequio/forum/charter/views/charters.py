@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -52,8 +53,7 @@ def show_charter(request: Request, public_id: str) -> HttpResponse:
         earlier=earlier,
         differences=list(compare_clauses(earlier.clauses, charter.clauses)) if earlier else (),
         sheet=charter.sheet and read_sheet(charter.sheet, request.actor),
-        steps=links_of(_list_steps(charter), request, charter) if is_keeper else (),
-        buttons=PAGES.offer(request, charter),
+        **_offer_steps(request, charter, is_keeper=is_keeper),
         mark=record.about(*subjects) if charter.is_public else None,
     )
 
@@ -114,11 +114,15 @@ def enact_charter(request: Request, public_id: str) -> HttpResponse:
     return answer_form(request, form, save, title=title, lede=lede, back=back, done=_("It was saved."))
 
 
-def _list_steps(charter: Charter) -> tuple[Way, ...]:
-    return (
-        Way(_("Ask the parties to sign"), "forum:ask_signatures", policies.can_ask_signatures),
-        Way(_name_enacting(charter), "forum:enact_charter", policies.can_enact_charter),
-    )
+def _offer_steps(request: Request, charter: Charter, *, is_keeper: bool) -> dict[str, Any]:
+    buttons = PAGES.offer(request, charter)
+    steps = [Way(_name_enacting(charter), "forum:enact_charter", policies.can_enact_charter)]
+    if is_keeper and policies.can_ask_signatures(request.actor, charter):
+        if why := read_obstacle(request, lambda: list_signatories(charter, now())):
+            buttons.obstacles["sign"] = why
+        else:
+            steps.insert(0, Way(_("Ask the parties to sign"), "forum:ask_signatures"))
+    return {"buttons": buttons, "steps": links_of(steps, request, charter) if is_keeper else ()}
 
 
 def _name_enacting(charter: Charter) -> str:

@@ -100,7 +100,7 @@ class Note(NamedTuple):
         return who if who and who.holder_id is None else None
 
     @property
-    def count(self) -> Vote | None:
+    def vote(self) -> Vote | None:
         """The vote whose result it notes, while that can be corrected."""
         vote = self.step.vote if self.step and self.kind == StepKind.RESULT else None
         return vote if vote and is_correctable(vote) else None

@@ -8,5 +8,5 @@ from tequio.forum.sessions.actions.agenda import (
     remove_paper,
     save_item,
 )
-from tequio.forum.sessions.actions.calls import call_session, cancel_session, restore_session, retell_session, send_call
-from tequio.forum.sessions.actions.drafts import change_session, delete_session, draft_second_call, draft_session
+from tequio.forum.sessions.actions.calls import WORKFLOW, call_session, retell_session, send_call
+from tequio.forum.sessions.actions.drafts import change_session, draft_second_call, draft_session

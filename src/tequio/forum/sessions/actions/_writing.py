@@ -38,10 +38,7 @@ from tequio.record.actions import audit, record
 
 def lock_session(session: Session) -> Session:
     """Lock a session: whoever changes it, its agenda or its floor does."""
-    found = queries.sessions_at_hand().select_for_update(of=("self",)).filter(pk=session.pk).first()
-    if found is None:
-        raise Refused(None, _("This draft was deleted."))
-    return found
+    return lock_row(queries.sessions_at_hand(), session.pk)
 
 
 def name_session(session: Session) -> dict[str, Any]:
@@ -80,10 +77,15 @@ def _number_session(session: Session) -> None:
     session.number = session.number or queries.offer_number(session.body, session.kind)
     if not 0 < session.number <= MOST:
         raise Refused("number", _("Write a number from 1 to %(most)s.") % {"most": MOST})
+    if is_number_taken(session):
+        raise Refused("number", _("This body has a session of this kind with this number in that year already."))
+
+
+def is_number_taken(session: Session) -> bool:
+    """Tell whether another session of its body, kind and year has the number of one."""
     others = queries.sessions_at_hand().filter(body=session.body, kind=session.kind, number=session.number)
     others = others.exclude(pk=session.pk).exclude(state__in=(SessionState.CANCELLED, SessionState.NOT_HELD))
-    if any(one.on.year == session.on.year for one in others):
-        raise Refused("number", _("This body has a session of this kind with this number in that year already."))
+    return any(one.on.year == session.on.year for one in others)
 
 
 def check_place(session: Session) -> None:

@@ -112,17 +112,6 @@ def change_session(
     return session
 
 
-@transaction.atomic
-def delete_session(*, session: Session, actor: Actor, at: datetime) -> None:
-    """Delete a session that was never called, with its agenda and the files that were handed in for it."""
-    session = writing.lock_session(session)
-    require(policies.can_delete_session(actor, session))
-    trace = events.SessionDeleted(**writing.name_session(session), before={"number": session.number})
-    writing.drop_papers(session.papers.all(), at=at)
-    session.delete()
-    audit(trace, actor=actor, at=at)
-
-
 def _keep_ordinal(values: Mapping[str, Any]) -> dict[str, Any]:
     return {name: value for name, value in values.items() if name not in ("kind", "number")}
 

@@ -5,6 +5,7 @@ from tequio.forum.sessions.queries.agenda import (
     find_item,
     find_waiting,
     is_referred_to,
+    keep_referred_to,
     read_agenda,
     waiting_matters,
 )

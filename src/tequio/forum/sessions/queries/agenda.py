@@ -5,8 +5,9 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import dataclass
 from datetime import datetime
+from typing import Any
 
-from django.db.models import ForeignObjectRel
+from django.db.models import Exists, ForeignObjectRel, OuterRef, Q, QuerySet
 
 from tequio.forum.models import Body
 from tequio.forum.sessions.models import Amendment, Item, Paper, Session
@@ -66,8 +67,14 @@ def find_item(session: Session, cite: str) -> Item | None:
 
 def is_referred_to(row: Item | Paper) -> bool:
     """Tell whether anything that happened in the session names an item or a paper, in whatever table."""
-    return any(
-        one.field.model._base_manager.filter(**{one.field.name: row}).exists()
-        for one in row._meta.get_fields(include_hidden=True)
+    return keep_referred_to(type(row).objects.filter(pk=row.pk)).exists()
+
+
+def keep_referred_to(rows: QuerySet[Any]) -> QuerySet[Any]:
+    """Keep of some items or papers those that are referred to."""
+    named = [
+        Exists(one.field.model._base_manager.filter(**{one.field.name: OuterRef("pk")}))
+        for one in rows.model._meta.get_fields(include_hidden=True)
         if isinstance(one, ForeignObjectRel) and one.field.model not in (Item, Paper, Amendment)
-    )
+    ]
+    return rows.filter(Q(*named, _connector=Q.OR))

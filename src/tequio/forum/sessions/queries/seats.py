@@ -80,8 +80,8 @@ def sessions_near(officer: Officer, *, at: datetime) -> QuerySet[Any]:
     kept = Q(body__in=bodies_led(officer, at))
     if officer.role in KEEPERS:
         kept |= Q(body__jurisdiction=officer.jurisdiction_id)
-    found = sessions_at_hand().annotate(is_mine=Exists(mine), is_kept=ExpressionWrapper(kept, BooleanField()))
-    return found.filter(Q(is_mine=True) | Q(is_kept=True))
+    marks = {"is_mine": Exists(mine), "is_kept": ExpressionWrapper(kept, BooleanField())}
+    return sessions_at_hand().annotate(**marks).filter(Q(is_mine=True) | Q(is_kept=True))
 
 
 def _holders_of(officer: Officer, at: datetime) -> QuerySet[Holder]:

@@ -19,6 +19,7 @@ from tequio.formalities.correspondence import queries as letters
 from tequio.forum.sessions import actions, policies, queries
 from tequio.forum.sessions.forms import ItemForm, PaperForm, WhyForm
 from tequio.forum.sessions.models import Item, Session
+from tequio.forum.sessions.views.calling import offer_call
 from tequio.forum.sessions.vocab import FIXED, ItemKind
 from tequio.kit import clock
 from tequio.kit.policy import require
@@ -46,6 +47,7 @@ def show_agenda(request: Request, public_id: str) -> HttpResponse:
         loose=loose,
         fixed=FIXED,
         **_find_ends(points),
+        **_find_obstacles(session),
         waiting=queries.find_waiting(session),
         screenings=found.values(),
     )
@@ -176,6 +178,17 @@ def _find_ends(points: list[Item]) -> dict[str, Any]:
     loose = [one for one in points if one.kind not in (ItemKind.ROLL, ItemKind.ACT)]
     runs = [run for run in (loose, *(one.subitems for one in points)) if run]
     return {"tops": [run[0] for run in runs], "bottoms": [run[-1] for run in runs]}
+
+
+def _find_obstacles(session: Session) -> dict[str, Any]:
+    """Return the way to call a draft or why there is none, and the keys of what a session has dealt with."""
+    if not session.is_public:
+        return dict(zip(("call", "obstacles"), offer_call(session, clock.now()), strict=True))
+    if not session.steps:
+        return {}
+    items = dict(queries.keep_referred_to(session.items.all()).values_list("pk", "parent"))
+    annexes = set(queries.keep_referred_to(session.papers.all()).values_list("pk", flat=True))
+    return {"dealt_with": set(items), "dealt_with_below": set(items.values()), "annexes": annexes}
 
 
 def _tell_if_dealt_with(session: Session, items: Iterable[Item]) -> str:

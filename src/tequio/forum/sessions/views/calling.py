@@ -11,21 +11,34 @@ from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
 from django.views.decorators.http import require_POST
 
 from tequio.forum.policies import can_change_body
 from tequio.forum.queries import find_body
 from tequio.forum.sessions import actions, policies, queries
-from tequio.forum.sessions.forms import CallForm, SessionForm, WhyForm
+from tequio.forum.sessions.forms import CallForm, SessionForm
 from tequio.forum.sessions.models import Session
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages, link_to
 from tequio.web.ways import Link
+
+
+def _word_step(session: Session, step: str) -> dict[str, Any]:
+    """Say in the words of a session what the pages that withdraw and restore it do."""
+    if step == "withdraw":
+        title, done = _("Cancel the session"), _("This session was cancelled.")
+        lede = _("You can publish its call again until its hour. If you only want to move it, change its day instead.")
+        return {"title": title, "button": title, "lede": lede, "done": done}
+    title, done = _("Take back the cancellation"), _("The cancellation was taken back: the session will take place.")
+    return {"title": title, "button": title, "lede": "", "done": done}
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, queries.find_session, "body", _word_step)
 
 
 @login_required
@@ -59,7 +72,7 @@ def draft_second_call(request: Request, public_id: str) -> HttpResponse:
             "It keeps the number, the agenda and the papers of the first. It has its own notice and its own quorum."
         ),
         button=_("Review and send the call"),
-        back=_link_back(first),
+        back=link_to(first),
         then=lambda made: redirect(made.address("call_session")),
     )
 
@@ -75,15 +88,17 @@ def edit_session(request: Request, public_id: str) -> HttpResponse:
         partial(actions.change_session, session=session),
         title=_("Change day or place"),
         lede=_("The change is published, and members get the call again.") if session.called_at else "",
-        back=_link_back(session),
+        back=link_to(session),
         done=_("It was saved."),
     )
 
 
 @login_required
 def call_session(request: Request, public_id: str) -> HttpResponse:
-    """Show what a call will say, with which notice and to whom it goes; then send it."""
+    """Show what a call will say, with which notice and to whom it goes; then send it. Or take back a cancellation."""
     session, at = queries.find_session(request, public_id), clock.now()
+    if session.is_public:
+        return PAGES.publish(request, public_id)
     if not session.body.is_public:
         messages.info(request, _("Publish the body first: a call is public."))
         return redirect(session.body.address("publish_body"))
@@ -94,6 +109,17 @@ def call_session(request: Request, public_id: str) -> HttpResponse:
         messages.info(request, lacking.reason)
         return redirect(session.address("edit_session"))
     return _answer_call(request, session, at)
+
+
+def offer_call(session: Session, at: datetime) -> tuple[Link | None, list[Any]]:
+    """Return the way to call a draft; or none, and why it cannot be called yet."""
+    if not session.body.is_public:
+        return None, [_("Publish the body first: a call is public.")]
+    if session.starts_at <= at:
+        return Link(_("Publish it as a past session"), session.address("call_session")), []
+    if lacking := queries.find_lacking_place(session):
+        return None, [lacking.reason]
+    return Link(_("Review and send the call"), session.address("call_session")), []
 
 
 def _answer_call(request: Request, session: Session, at: datetime) -> HttpResponse:
@@ -121,59 +147,6 @@ def send_call(request: Request, public_id: str) -> HttpResponse:
     return redirect(session.address("dispatches"))
 
 
-@login_required
-def cancel_session(request: Request, public_id: str) -> HttpResponse:
-    """Cancel a session, with its reason."""
-    session = queries.find_session(request, public_id)
-    require(policies.can_cancel_session(request.actor, session))
-    return answer_form(
-        request,
-        WhyForm(posted(request), session=session),
-        partial(actions.cancel_session, session=session),
-        title=_("Cancel the session"),
-        lede=_("You can take this back until its hour. If you only want to move it, change its day instead."),
-        warnings=_count_told(session),
-        button=_("Cancel the session"),
-        is_danger=True,
-        back=_link_back(session),
-        done=_("This session was cancelled."),
-    )
-
-
-@login_required
-def restore_session(request: Request, public_id: str) -> HttpResponse:
-    """Take back a cancellation, with its reason."""
-    session = queries.find_session(request, public_id)
-    require(policies.can_restore_session(request.actor, session, clock.now()))
-    return answer_form(
-        request,
-        WhyForm(posted(request), session=session),
-        partial(actions.restore_session, session=session),
-        title=_("Take back the cancellation"),
-        warnings=_count_told(session),
-        button=_("Take back the cancellation"),
-        back=_link_back(session),
-        done=_("The cancellation was taken back: the session will take place."),
-    )
-
-
-@login_required
-def delete_session(request: Request, public_id: str) -> HttpResponse:
-    """Delete a draft, after asking."""
-    session = queries.find_session(request, public_id)
-    require(policies.can_delete_session(request.actor, session))
-    delete = partial(actions.delete_session, session=session)
-    then = session.body.get_absolute_url()
-    return ask_to_delete(request, delete, name=session, back=_link_back(session), then=then, goes=session.papers.all())
-
-
-def _count_told(session: Session) -> list[Link]:
-    """Say to how many members a change is mailed."""
-    count = queries.count_reachable(session, at=clock.now())
-    said = ngettext("%(count)s member will be told by email.", "%(count)s members will be told by email.", count)
-    return [Link(said % {"count": count}, "")] if count else []
-
-
 def _read_call(session: Session, at: datetime) -> dict[str, Any]:
     """Return the agenda of a call, whom it goes to, and whom it will not reach."""
     (points, loose), addressees = queries.read_agenda(session), queries.read_addressees(session, at=at)
@@ -193,9 +166,5 @@ def _retell_session(request: Request, session: Session) -> HttpResponse:
         ),
         links=[Link(_("Change day or place"), session.address("edit_session"))],
         button=_("Publish it as a past session"),
-        back=_link_back(session),
+        back=link_to(session),
     )
-
-
-def _link_back(session: Session) -> Link:
-    return Link(session, session.get_absolute_url())

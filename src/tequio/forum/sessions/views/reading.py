@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime
-from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
@@ -17,6 +16,7 @@ from tequio.forum.models import Body
 from tequio.forum.policies import can_keep_body
 from tequio.forum.sessions import exports, policies, queries
 from tequio.forum.sessions.models import Session
+from tequio.forum.sessions.views.calling import PAGES, offer_call
 from tequio.forum.sessions.vocab import BADGES, ENDED, SessionState
 from tequio.kit import clock
 from tequio.kit.cache import cached_each
@@ -25,6 +25,7 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.page import page
+from tequio.web.views.workflow import Buttons
 from tequio.web.ways import Link
 
 
@@ -126,9 +127,12 @@ def _offer_steps(request: Request, session: Session, at: datetime) -> dict[str, 
     """Return what whoever keeps a session does next, what else she may do, and whom its call has not reached."""
     is_sending = policies.can_send_call(request.actor, session) and session.ends_at > at
     addressees = queries.read_addressees(session, at=at) if is_sending else []
+    buttons = PAGES.offer(request, session)
+    buttons.hide_publishing()  # the next step says it: a draft of the past is published too
     return {
+        "obstacles": [*buttons.obstacles.values(), *([] if session.is_public else offer_call(session, at)[1])],
         "step": _find_next_step(session, at),
-        "others": _list_verbs(request, session, at),
+        "others": _list_verbs(request, session, buttons),
         "notice": None if session.is_public else queries.reckon_notice(session, on=session.jurisdiction.day_of(at)),
         "is_past": session.starts_at <= at,
         "unreached": queries.list_unreached(addressees),
@@ -136,21 +140,21 @@ def _offer_steps(request: Request, session: Session, at: datetime) -> dict[str, 
     }
 
 
-def _list_verbs(request: Request, session: Session, at: datetime) -> list[Link]:
-    others: tuple[tuple[Any, str, str], ...] = (
-        (policies.can_write_agenda, _("Work on the agenda"), "agenda"),
-        (policies.can_change_session, _("Change day or place"), "edit_session"),
-        (policies.can_cancel_session, _("Cancel the session"), "cancel_session"),
-        (partial(policies.can_restore_session, at=at), _("Take back the cancellation"), "restore_session"),
-        (policies.can_delete_session, _("Delete the draft"), "delete_session"),
-    )
-    return [Link(words, session.address(name)) for may, words, name in others if may(request.actor, session)]
+def _list_verbs(request: Request, session: Session, buttons: Buttons) -> list[Link]:
+    words = {
+        "change": _("Change day or place"),
+        "withdraw": _("Cancel the session"),
+        "restore": _("Take back the cancellation"),
+        "delete": _("Delete the draft"),
+    }
+    may_write = policies.can_write_agenda(request.actor, session)
+    verbs = [Link(_("Work on the agenda"), session.address("agenda"))] if may_write else []
+    return verbs + [Link(said, buttons.urls[step]) for step, said in words.items() if step in buttons.urls]
 
 
 def _find_next_step(session: Session, at: datetime) -> Link | None:
     if not session.is_public:
-        words = _("Review and send the call") if session.starts_at > at else _("Publish it as a past session")
-        return Link(words, session.address("call_session"))
+        return offer_call(session, at)[0]
     if session.state == SessionState.NOT_HELD and not session.first_call_id:
         second = queries.sessions_at_hand().filter(first_call=session).first()
         if second:
