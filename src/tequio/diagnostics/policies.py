@@ -112,11 +112,14 @@ def takes_answers(diagnosis: Diagnosis, at: datetime) -> Decision:
     return YES if diagnosis.questionnaire.is_open else no(_("This questionnaire takes no answers now."))
 
 
-def find_publishing_obstacle(diagnosis: Diagnosis) -> str:
-    """Say why a diagnosis that `queries.diagnoses()` read cannot be published yet, or nothing."""
+def find_publishing_obstacle(diagnosis: Diagnosis, *, unread: int | None = None) -> str:
+    """Say why a diagnosis that `queries.diagnoses()` read cannot be published yet, or nothing.
+
+    `unread` is how many topics wait, if they were counted already.
+    """
     if not queries.count_progress(diagnosis).answered:
         return str(_("No institution has answered yet."))
-    if any(one.name is None for one in queries.list_wordings(diagnosis)):
+    if any(one.name is None for one in queries.list_wordings(diagnosis)) if unread is None else unread:
         return str(_("Some topics have not been read yet: group them first."))
     return ""
 

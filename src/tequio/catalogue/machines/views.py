@@ -42,6 +42,7 @@ def show_machines(request: Request, public_id: str) -> HttpResponse:
         "catalogue/machines/machines.html",
         **_describe_use(request, dataset),
         may_set=can_set_machine(request.actor, dataset),
+        full=find_token_obstacle(dataset),
         source=source,
         is_due=source and source.next_at and source.next_at <= at,
         has_failed=source and source.outcome and source.outcome not in FINE,

@@ -22,7 +22,6 @@ from tequio.diagnostics.words import split_topics
 from tequio.kit.actor import SYSTEM
 from tequio.kit.text import fold
 from tequio.questionnaires.models import Answer, Question, Response
-from tequio.questionnaires.queries import questions_of, version_in_draft, version_in_force
 from tequio.questionnaires.results.queries import Table, results_of
 from tequio.questionnaires.vocab import OTHER, Kind
 
@@ -65,8 +64,9 @@ def offer_questions(diagnosis: Diagnosis, kinds: Collection[str]) -> dict[str, s
 
 def list_newest_questions(diagnosis: Diagnosis) -> list[Question]:
     """Return the questions of the newest version of its form."""
-    version = version_in_draft(diagnosis.questionnaire) or version_in_force(diagnosis.questionnaire)
-    return list(questions_of(version)) if version else []
+    newest = diagnosis.questionnaire.versions.order_by("-number").values("pk")[:1]
+    found = Question.objects.filter(version__in=newest).select_related("section")
+    return list(found.order_by("section__order", "section", "order", "pk"))
 
 
 def list_wordings(diagnosis: Diagnosis) -> list[Wording]:

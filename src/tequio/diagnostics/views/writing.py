@@ -73,9 +73,14 @@ def draft_diagnosis(request: Request) -> HttpResponse:
 def show_workbench(request: Request, public_id: str) -> HttpResponse:
     """Show the parts of a diagnosis, and what is to be done next."""
     diagnosis = _find_own(request, public_id)
-    unread = sum(one.name is None for one in queries.list_wordings(diagnosis))
-    is_late = diagnosis.closes_on < request.jurisdiction.day_of(now())
-    told = {"unread": unread, "is_late": is_late, **tell_progress(request, diagnosis)}
+    unread = sum(one.name is None for one in queries.list_wordings(diagnosis)) if diagnosis.is_public else 0
+    if not diagnosis.is_public:
+        obstacle = actions.WORKFLOW.find_obstacle(diagnosis, "publish", now())
+    elif diagnosis.is_published:
+        obstacle = policies.find_reopening_obstacle(diagnosis)
+    else:
+        obstacle = policies.find_publishing_obstacle(diagnosis, unread=unread)
+    told = {"unread": unread, "obstacle": obstacle, **tell_progress(request, diagnosis)}
     return page(request, "diagnostics/workbench.html", diagnosis=diagnosis, **told)
 
 

@@ -30,7 +30,7 @@ from tequio.observatory.vocab import Fate
 from tequio.people.queries import Request
 from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form
+from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
 
 
@@ -175,14 +175,18 @@ def edit_source(request: Request, public_id: str) -> HttpResponse:
 
 
 @login_required
-@require_POST
 def turn_source(request: Request, public_id: str, is_public: bool) -> HttpResponse:
-    """Withdraw a source, or publish it again."""
+    """Withdraw a source after asking, or publish it again."""
     source = _find_kept_source(request, public_id)
-    with showing_refusals(request):
-        actions.set_source_public(source=source, is_public=is_public, actor=request.actor, at=now())
-        if is_public:
-            messages.success(request, _("The source is public, and its commitments count in the observatory."))
+    if request.method == "POST":
+        with showing_refusals(request):
+            actions.set_source_public(source=source, is_public=is_public, actor=request.actor, at=now())
+            if is_public:
+                messages.success(request, _("The source is public, and its commitments count in the observatory."))
+    elif source.is_public and not is_public:
+        lede = _("Its page and its commitments are no longer shown or counted. You can publish it again later.")
+        told = {"title": _("Withdraw “%(name)s”?") % {"name": source}, "button": _("Withdraw the source"), "lede": lede}
+        return page(request, "web/form.html", form=RefusableForm(None), back=_link_source(source), **told)
     return redirect(source)
 
 
@@ -201,18 +205,14 @@ def discard_workbook(request: Request, public_id: str) -> HttpResponse:
 def delete_source(request: Request, public_id: str) -> HttpResponse:
     """Delete a source, after asking."""
     source = _find_kept_source(request, public_id)
-    return answer_form(
+    return ask_to_delete(
         request,
-        RefusableForm(posted(request)),
         partial(actions.delete_source, source=source),
-        title=_("Delete “%(name)s”?") % {"name": source},
+        name=source,
         lede=_("Its commitments, their links and its column settings are also deleted, for good."),
         obstacle=_("Withdraw the source before you delete it.") if source.is_public else "",
-        button=_("Delete the source"),
-        is_danger=True,
         back=_link_source(source),
-        done=_("“%(name)s” was deleted.") % {"name": source},
-        then=lambda _made: redirect(_link_sources(request).url),
+        then=_link_sources(request).url,
     )
 
 

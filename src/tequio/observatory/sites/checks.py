@@ -12,10 +12,15 @@ from tequio.observatory.vocab import SiteStanding
 _FULL = _("This installation already reads %(most)s sites. Stop reading one first.")
 
 
+def find_room_obstacle() -> str:
+    """Say that this installation reads as many sites as it may, or nothing."""
+    return "" if count_room() else str(_FULL % {"most": MOST_SITES})
+
+
 def check_room() -> None:
     """Raise Refused if this installation reads as many sites as it may."""
-    if not count_room():
-        raise Refused(None, _FULL % {"most": MOST_SITES})
+    if obstacle := find_room_obstacle():
+        raise Refused(None, obstacle)
 
 
 def count_room() -> int:

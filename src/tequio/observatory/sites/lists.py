@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.observatory.models import ObservedSite
 from tequio.observatory.policies import can_keep_observatory
 from tequio.observatory.sites import queries
+from tequio.observatory.sites.checks import find_room_obstacle
 from tequio.observatory.sites.models import ObservedChange, ObservedDataset
 from tequio.observatory.sites.vocab import BADGES, ChangeKind
 from tequio.observatory.vocab import SiteStanding
@@ -68,7 +69,11 @@ SITES = PublicList(
     orders=(Order(_("Most serious first"), ("gravity", "name")), Order(_("By name"), ("name",), "name")),
     above=_ABOVE,
     beside=(_CHANGES, _DATASETS, _LISTS),
-    buttons=(Way(_("Add a site"), "observatory:add_site", can_keep_observatory),),
+    buttons=(
+        Way(
+            _("Add a site"), "observatory:add_site", can_keep_observatory, obstacle=lambda _place: find_room_obstacle()
+        ),
+    ),
     figures=queries.count_standings,
 )
 CHANGES = PublicList(

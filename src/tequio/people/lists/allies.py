@@ -74,7 +74,7 @@ ALLIES = PublicList(
         Way(_("Correct"), "people:edit_ally", _may_keep),
         Way(_("Publish it"), "people:publish_ally", _may_publish),
         Way(_("Take it out of the public directory"), "people:publish_ally", _may_hide),
-        Way(_("Remove"), "people:remove_ally", _may_publish),
+        Way(_("Delete"), "people:remove_ally", _may_publish),
     ),
     programs=ForPrograms(
         "ally",

@@ -2,6 +2,11 @@
 
 from __future__ import annotations
 
+from functools import reduce
+from operator import or_
+from typing import Any
+
+from django.db.models import Exists, OuterRef, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.people import policies
@@ -10,6 +15,13 @@ from tequio.people.queries import label_codes
 from tequio.people.vocab import Trait
 from tequio.web.lists import API, FILES, PAGE, Column, ForPrograms, PublicList, Urn
 from tequio.web.ways import Way
+
+
+def _find_populations() -> QuerySet[Any]:
+    """Return them all, each knowing whether another row names it."""
+    links: list[Any] = [one for one in Population._meta.get_fields(include_hidden=True) if one.one_to_many]
+    uses = (Exists(one.related_model._base_manager.filter(**{one.field.name: OuterRef("pk")})) for one in links)
+    return Population.objects.select_related("jurisdiction").annotate(is_used=reduce(or_, uses))
 
 
 def _list_parts(population: Population) -> list[str]:
@@ -35,7 +47,7 @@ POPULATIONS = PublicList(
         "they name another."
     ),
     empty=_("The coordination publishes the number of inhabitants here, with the source."),
-    rows=lambda: Population.objects.select_related("jurisdiction"),
+    rows=_find_populations,
     columns=(
         Column("population", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
         Column("name", _("Who they are")),
@@ -56,6 +68,9 @@ POPULATIONS = PublicList(
             _("Remove"),
             "people:remove_population",
             lambda actor, one: policies.can_keep_populations(actor, one.jurisdiction),
+            obstacle=lambda one: (
+                _("It cannot be removed: a consultation or a questionnaire uses it.") if one.is_used else ""
+            ),
         ),
     ),
     programs=ForPrograms(

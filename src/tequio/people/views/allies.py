@@ -14,8 +14,8 @@ from tequio.people.forms import AllyForm, AllyPublicationForm
 from tequio.people.lists import ALLIES
 from tequio.people.models import Ally
 from tequio.people.queries import Request
-from tequio.web.forms import RefusableForm, posted
-from tequio.web.views.forms import answer_form
+from tequio.web.forms import posted
+from tequio.web.views.forms import answer_form, ask_to_delete
 
 
 def add_ally(request: Request) -> HttpResponse:
@@ -62,18 +62,10 @@ def publish_ally(request: Request, public_id: str) -> HttpResponse:
 def remove_ally(request: Request, public_id: str) -> HttpResponse:
     """Remove an ally that is not public, after asking."""
     ally = _find_ally(request, public_id)
-    return answer_form(
-        request,
-        RefusableForm(posted(request)),
-        partial(actions.remove_ally, ally=ally),
-        title=_("Remove “%(ally)s”?") % {"ally": ally},
-        lede=_("All that the coordination noted of it is erased."),
-        obstacle=_("Take it out of the public directory first.") if ally.is_public else "",
-        button=_("Remove"),
-        is_danger=True,
-        back=ALLIES.link(request),
-        done=_("Removed."),
-    )
+    remove, back = partial(actions.remove_ally, ally=ally), ALLIES.link(request)
+    lede = _("All that the coordination noted of it is erased.")
+    obstacle = _("Take it out of the public directory first.") if ally.is_public else ""
+    return ask_to_delete(request, remove, name=ally, lede=lede, obstacle=obstacle, back=back, then=back.url)
 
 
 def _find_ally(request: Request, public_id: str) -> Ally:

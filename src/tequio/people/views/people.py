@@ -19,6 +19,7 @@ from tequio.people import actions, policies, queries
 from tequio.people.forms import AcceptForm, EndOfficeForm, InviteForm, OfficeTitleForm, PeopleSearchForm
 from tequio.people.models import Invitation, Office, Tenure
 from tequio.people.queries import Request
+from tequio.people.vocab import COORDINATION
 from tequio.web.forms import posted
 from tequio.web.page import keep_private, page
 from tequio.web.views.forms import answer_form, find_way_back
@@ -33,7 +34,10 @@ def people(request: Request) -> HttpResponse:
     wanted = search.cleaned_data if search.is_valid() else {}
     seats = queries.seats_of(place, on=place.day_of(now()), text=wanted.get("q", ""), role=wanted.get("role", ""))
     refused = suspended_since(email for seat in seats for email in seat.emails)
-    return page(request, "people/people.html", search=search, seats=seats, at=now(), refused=refused)
+    leading = [one for seat in seats if seat.office.role_id == COORDINATION for one in seat.tenures]
+    is_alone = len(leading) == 1 and not (wanted.get("q") and policies.is_endable(leading[0], now()))
+    needed = leading[0].pk if is_alone else None
+    return page(request, "people/people.html", search=search, seats=seats, at=now(), refused=refused, needed=needed)
 
 
 def invite(request: Request) -> HttpResponse:

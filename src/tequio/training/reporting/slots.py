@@ -14,6 +14,7 @@ from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.requirement import standings
 from tequio.tracking.queries.counts import counters
+from tequio.tracking.vocab import NO_MILESTONE
 from tequio.training import queries as training
 from tequio.training.lists import TO_WORKSHOPS
 from tequio.training.models import Workshop
@@ -60,6 +61,7 @@ def show_report(workshop: Workshop, actor: Actor, at: datetime) -> Panel | None:
         "report": report,
         "figures": queries.list_figures(workshop),
         "pieces": queries.list_pieces(report, actor),
-        "may_manage": can_manage_workshop(actor, workshop),
+        "may_manage": (may_manage := can_manage_workshop(actor, workshop)),
+        "obstacle": NO_MILESTONE if may_manage and not queries.milestones_to_prove(workshop).exists() else "",
     }
     return Panel(6, "training/reporting/_report.html", told)

@@ -57,6 +57,7 @@ def show_plan(request: Request, public_id: str, slug: str) -> HttpResponse:
         due_on=plan.due_on or queries.deadline_of(plan.jurisdiction).day_in(plan.year),
         headings=[_("Dataset"), _("Committed date"), _("Update period"), _("How it stands")],
         may_change=buttons.urls.pop("change", ""),
+        kept_because=policies.find_removal_obstacle(plan),
         buttons=buttons,
         mark=record.about(plan.urn) if plan.is_public else None,
     )

@@ -27,10 +27,12 @@ from tequio.web.ways import Link
 def show_steps(request: Request) -> HttpResponse:
     """Show what a dataset goes through here before it is public."""
     place = request.jurisdiction
+    steps = steps_of(place)
     return page(
         request,
         "catalogue/route/steps.html",
-        steps=steps_of(place),
+        steps=steps,
+        full=read_obstacle(request, lambda: check_room(len(steps))),
         may_shape=policies.can_shape_route(request.actor, place),
         may_see_board=policies.can_see_board(request.actor, place),
     )

@@ -21,9 +21,9 @@ from tequio.training.cards.forms import CardForm, HandoutForm
 from tequio.training.models import Workshop
 from tequio.training.policies import can_edit_workshop
 from tequio.training.queries import find_workshop
-from tequio.web.forms import RefusableForm, posted, showing_refusals
+from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form
+from tequio.web.views.forms import answer_form, ask_to_delete
 from tequio.web.ways import Link
 
 
@@ -43,6 +43,7 @@ def show_cards(request: Request, public_id: str) -> HttpResponse:
         shown=copies if is_by_team else [(one, None) for one in faces.values()],
         is_by_team=is_by_team,
         is_dealt=bool(copies),
+        has_teams=may_edit and bool(copies or workshop.teams.exists()),
         has_drafts=any(not one.card.is_public for one in faces.values()),
         may_edit=may_edit,
         versions=offer_versions(request.jurisdiction) if may_edit and not is_by_team else (),
@@ -77,17 +78,9 @@ def delete_card(request: Request, public_id: str, card: str) -> HttpResponse:
     """Delete a card, after asking."""
     workshop = _find_editable(request, public_id)
     found = get_object_or_404(queries.cards_of(workshop), public_id=card)
-    return answer_form(
-        request,
-        RefusableForm(posted(request)),
-        partial(actions.delete_card, card=found),
-        title=_("Delete “%(name)s”?") % {"name": found.topic},
-        lede=_("Its teams are left without a card, and its pictures without the source of their data."),
-        button=_("Delete the card"),
-        is_danger=True,
-        back=_lead_to_cards(workshop),
-        done=_("“%(name)s” was deleted.") % {"name": found.topic},
-    )
+    lede = _("Its teams are left without a card, and its pictures without the source of their data.")
+    delete, back = partial(actions.delete_card, card=found), _lead_to_cards(workshop)
+    return ask_to_delete(request, delete, name=found.topic, lede=lede, back=back, then=back.url)
 
 
 @login_required
