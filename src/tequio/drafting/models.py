@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from typing import Any
+from typing import Any, ClassVar
 
 from django.db import models
 from django.urls import reverse
@@ -47,6 +47,8 @@ class Document(Publishable):
     published_at = models.DateTimeField(null=True, blank=True)
     # Counts the changes of its working copy, so that nobody undoes one without seeing it.
     revision = models.PositiveIntegerField(default=0)
+
+    objects: ClassVar[models.Manager[Document]]
 
     def __str__(self) -> str:
         return self.title

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date, datetime
-from typing import Any
+from typing import Any, ClassVar
 
 from django.db import models
 from django.db.models import Q
@@ -79,6 +79,8 @@ class Gathering(Publishable, Inheritable):
     # Told by `queries.with_places`: the last day to register, if it takes registrations, and whether no place is left.
     registers_until: date | None = None
     is_full = False
+
+    objects: ClassVar[models.Manager[Gathering]]
 
     class Meta:
         ordering = ["-on", "-pk"]
