@@ -67,7 +67,6 @@ OTHERS = {
     "lab.can_answer_handover": "an institution says what it takes on itself",
     "people.can_judge": "the rule itself",
     "evidence.can_review_work_of": "tells whom a place names for it; can_review asks it last, of one piece",
-    "agreements.can_settle_template": "notes which body approved the place's own form, and when",
     "catalogue.can_decide_upload": "what becomes of the columns of one's own file",
     "people.can_accept_invitation": "one's own invitation",
     "people.can_answer_relay": "a message to one's own organisation",

@@ -5,6 +5,7 @@ from __future__ import annotations
 import zipfile
 from collections.abc import Iterator
 from datetime import datetime
+from functools import partial
 from io import BytesIO
 from typing import Any
 
@@ -89,18 +90,18 @@ def test_a_data_agreement_is_not_in_force_until_it_is_signed_again(at: datetime)
     worlds_pacts.approve(world, at)
     pact: Any = pacts.send_pact(pact=worlds_pacts.propose(world, at), **by)
     scan(pact.instrument, world.coordination, at)
-    pacts.enact_pact(pact=pact, **by)
+    pacts.WORKFLOW.publish(item=pact, **by)
     untick(pact.instrument, world, at)
     saved(pact, state="signing", is_public=True)
     assert "Ya no está vigente" in read(pact)
-    for wrong in (pacts.enact_pact, lambda **said: pacts.recall_pact(reason="No.", **said)):
+    for wrong in (partial(pacts.WORKFLOW.publish, item=pact), partial(pacts.recall_pact, pact=pact, reason="No.")):
         with denied("get that signature"):
-            wrong(pact=pact, **by)
+            wrong(**by)
     with denied("rests on it"):
         signing.void_instrument(instrument=pact.instrument, reason="No.", **by)
     assert policies.can_end_pact(world.coordination, reading.pacts().get(pk=pact.pk))
     scan(pact.instrument, world.coordination, at)
-    saved(pacts.enact_pact(pact=pact, **by), state="in-force")
+    saved(pacts.WORKFLOW.publish(item=pact, **by), state="in-force")
 
 
 def test_published_results_are_provisional_until_the_sheet_is_closed_again(at: datetime) -> None:

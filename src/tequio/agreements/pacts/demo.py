@@ -52,7 +52,7 @@ def tell_pact(plan: ActionPlan, told: Told, who: Told) -> None:
         add_scan(
             instrument=paper, upload=scan, numbers=range(1, len(told["parties"]) + 1), shows_personal_data=False, **who
         )
-        actions.enact_pact(pact=pact, **who)
+        actions.WORKFLOW.publish(item=pact, **who)
 
 
 def tell_pact_evidence(plan: ActionPlan, told: Told, who: Told) -> None:

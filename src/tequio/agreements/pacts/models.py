@@ -9,7 +9,7 @@ from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from tequio.agreements.pacts.events import PactPassedOn
+from tequio.agreements.pacts.events import TEMPLATE_FIELDS, PactPassedOn
 from tequio.agreements.pacts.vocab import STATE_BADGES, OpenFormat, PactState
 from tequio.agreements.vocab import LONGEST_LINE
 from tequio.catalogue.models import Dataset
@@ -18,17 +18,19 @@ from tequio.files.vocab import Licence
 from tequio.formalities.signing.models import Instrument
 from tequio.gatherings.models import Gathering
 from tequio.kit import ids
-from tequio.people.models import Inheritable, Institution, Jurisdiction, Office, Organisation
+from tequio.kit.policy import YES, Decision, no
+from tequio.people.models import Inheritable, Institution, Jurisdiction, Office, Organisation, Publishable
 from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
-from tequio.record import queries as record
 from tequio.web.ways import Link
 
 
-class PactTemplate(models.Model):
+class PactTemplate(Publishable):
     """The words of a place's agreements, with placeholders (R094). Once approved it is public, and never changes."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE, TOLD = "agreements:{}_template", TEMPLATE_FIELDS
+    state, reason, revision = "", "", 0  # no columns: the day of its approval says all
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="pact_templates")
     version = models.PositiveSmallIntegerField()
     text = models.TextField()
@@ -46,19 +48,26 @@ class PactTemplate(models.Model):
     def get_absolute_url(self) -> str:
         return reverse("agreements:pact_template", args=[self.jurisdiction.slug, self.public_id])
 
+    def get_step_url(self, step: str) -> str:
+        return super().get_step_url("approve" if step == "publish" else step)
+
     @property
-    def urn(self) -> str:
-        return record.urn("pact-template", self.public_id)
+    def urn_kind(self) -> str:
+        return "pact-template"
 
     @property
     def is_public(self) -> bool:
         return self.approved_on is not None
 
+    stands = is_public
 
-class Pact(models.Model):
+
+class Pact(Publishable):
     """An agreement to publish data (R095: convenio, also adhesión al compromiso)."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    ROUTE, PUBLISHED = "agreements:{}_pact", PactState.IN_FORCE
+    revision = 0  # no column: what is published is the PDF that was signed
+
     jurisdiction = models.ForeignKey(Jurisdiction, on_delete=models.PROTECT, related_name="pacts")
     # 001/2023: given when it first goes to signature, and never given again. Its addenda: 001/2023-M1.
     number = models.CharField(max_length=12, blank=True)
@@ -96,6 +105,9 @@ class Pact(models.Model):
     def get_absolute_url(self) -> str:
         return reverse("agreements:pact", args=[self.jurisdiction.slug, self.public_id])
 
+    def get_step_url(self, step: str) -> str:
+        return super().get_step_url("enact" if step == "publish" else step)
+
     @property
     def heading(self) -> str:
         """What it is called by its number."""
@@ -123,8 +135,8 @@ class Pact(models.Model):
         return Link(str(self), self.get_absolute_url())
 
     @property
-    def urn(self) -> str:
-        return record.urn("pact", self.public_id)
+    def is_deletable(self) -> Decision:
+        return no(_("It cannot be deleted: it has a number and was sent for signature.")) if self.number else YES
 
     @property
     def is_public(self) -> bool:

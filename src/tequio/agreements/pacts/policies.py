@@ -6,7 +6,7 @@ from datetime import date, datetime
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.agreements.pacts.models import Pact, PactTemplate, PromisedDataset
+from tequio.agreements.pacts.models import Pact, PromisedDataset
 from tequio.agreements.pacts.queries.reading import find_proposed_addendum
 from tequio.agreements.pacts.vocab import PactState
 from tequio.catalogue.queries.datasets import find_publisher
@@ -20,13 +20,6 @@ from tequio.people.policies import can_act_in, coordinates
 def can_keep_pacts(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
     """Write agreements and their template: the coordination of the place."""
     return YES if coordinates(actor, jurisdiction) else no(_("Only the coordination manages data agreements."))
-
-
-def can_settle_template(actor: Actor, template: PactTemplate) -> Decision:
-    """Approve or delete the draft of a template."""
-    if template.is_public:
-        return no(_("It cannot be deleted: it has been public and is in the public record."))
-    return can_keep_pacts(actor, template.jurisdiction_id)
 
 
 def can_change_pact(actor: Actor, pact: Pact) -> Decision:
@@ -64,13 +57,6 @@ def can_give_way(actor: Actor, addendum: Pact) -> Decision:
     return can_keep_pacts(actor, addendum.jurisdiction_id)
 
 
-def can_delete_pact(actor: Actor, pact: Pact) -> Decision:
-    """Delete one that nobody was asked to sign."""
-    if pact.number:
-        return no(_("It cannot be deleted: it has a number and was sent for signature."))
-    return can_keep_pacts(actor, pact.jurisdiction_id)
-
-
 def can_recall_pact(actor: Actor, pact: Pact) -> Decision:
     """Take it back from signature, unless it was in force before."""
     if pact.state == PactState.SIGNING and pact.is_public:
@@ -93,19 +79,20 @@ def can_enact_pact(actor: Actor, pact: Pact) -> Decision:
         return no(_("Every party must sign it. If one will not, withdraw it from signature."))
     before = pact.amends if allowed and not pact.is_public else None
     # One that ran out since the last signature is still amended.
-    if before and (before.reason or before.state == PactState.SIGNING or _find_last_signature(pact) > before.ends_on):
+    if before and (before.reason or before.state == PactState.SIGNING or find_last_signature(pact) > before.ends_on):
         return no(_("The agreement that it amends is no longer in force: propose a new one instead."))
     return allowed
 
 
 def is_signed_in_term(pact: Pact) -> Decision:
     """Tell whether the last signature of an agreement came by its last day, and if not, what is left to do."""
-    if _find_last_signature(pact) <= pact.ends_on:
+    if find_last_signature(pact) <= pact.ends_on:
         return YES
     return no(_("It was signed after its term ended. Withdraw it from signature and set a new term."))
 
 
-def _find_last_signature(pact: Pact) -> date:
+def find_last_signature(pact: Pact) -> date:
+    """Return the day on which the last line of its sheet was signed."""
     if (paper := pact.instrument) is None:
         return date.min
     return max(

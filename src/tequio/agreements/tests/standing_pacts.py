@@ -10,7 +10,7 @@ from tequio.agreements.tests import worlds_pacts as worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
-    """Add a template and its next draft; an agreement in force with its dataset, one in signature, and a proposal."""
+    """Add a template and its next draft; agreements: in force with its dataset, signed, in signature, proposed."""
     by = {"actor": world.coordination, "at": at}
     world.pact_template = worlds.approve(world, at)
     world.pact_template_draft = actions.word_template(
@@ -18,6 +18,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     )
     world.pact, world.pact_draft = worlds.enact(world, at), worlds.propose(world, at)
     world.pact_signing = actions.send_pact(pact=worlds.propose(world, at), **by)
+    world.pact_signed = worlds.sign(world, worlds.propose(world, at), at)
     world.pact_promise, world.pact_party = world.pact.promises.get(), world.pact_draft.parties.last()
     actions.end_pact(pact=world.pact, reason="Cerró el programa.", **by)
     actions.resume_pact(pact=world.pact, reason="Era otro convenio.", **by)

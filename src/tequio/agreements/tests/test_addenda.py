@@ -34,7 +34,7 @@ def amend(world: SimpleNamespace, pact: Pact, at: datetime, **changed: Any) -> P
 
 
 def enact(world: SimpleNamespace, addendum: Pact, at: datetime) -> Pact:
-    return reread(actions.enact_pact(pact=worlds.sign(world, addendum, at), actor=world.coordination, at=at))
+    return reread(actions.WORKFLOW.publish(item=worlds.sign(world, addendum, at), actor=world.coordination, at=at))
 
 
 def reread(pact: Pact) -> Pact:
@@ -133,10 +133,10 @@ def test_is_amended_only_by_what_is_signed_while_it_holds(
     actions.expire_pact(pact=pact, actor=SYSTEM, at=later)
 
     if counts:
-        actions.enact_pact(pact=sent, actor=chief, at=later)
+        actions.WORKFLOW.publish(item=sent, actor=chief, at=later)
     else:
         with pytest.raises(Denied, match="ya no está vigente"):
-            actions.enact_pact(pact=sent, actor=chief, at=later)
+            actions.WORKFLOW.publish(item=sent, actor=chief, at=later)
 
     assert reread(pact).state == ("amended" if counts else "ended")
 
@@ -166,7 +166,7 @@ def test_stays_amended_while_its_addendum_loses_a_signature_and_gets_it_again(
     signing.correct_sheet(instrument=addendum.instrument, numbers=[2], reason="No firmó.", **by)
     worlds_signing.scan(addendum.instrument, world.coordination, at)
 
-    again = reread(actions.enact_pact(pact=addendum, **by))
+    again = reread(actions.WORKFLOW.publish(item=addendum, **by))
 
     assert (again.state, again.promises.get().dataset, reread(pact).state) == ("in-force", dataset, "amended")
     with pytest.raises(Denied):
@@ -210,7 +210,7 @@ def test_gets_back_an_addendum_that_was_given_up_unless_another_is_under_way(
     second = amend(world, pact, at)
     with pytest.raises(Denied):
         actions.resume_pact(pact=first, reason="Sí va.", **by)
-    actions.delete_pact(pact=second, **by)
+    actions.WORKFLOW.delete(item=second, **by)
 
     again = actions.resume_pact(pact=first, reason="Sí va.", **by)
 

@@ -78,7 +78,7 @@ def test_it_is_public_once_all_signed_and_then_never_changes(world: SimpleNamesp
     assert pact.title not in get("/nl/convenios/").text + get("/api/v1/pacts").text
     assert f"{pact.urn}#enact" in [one.uid for one in duties_of(world.coordination, at)]
 
-    pact = actions.enact_pact(pact=pact, actor=world.coordination, at=at + timedelta(days=2))
+    pact = actions.WORKFLOW.publish(item=pact, actor=world.coordination, at=at + timedelta(days=2))
 
     assert (pact.number, pact.state, pact.signed_on) == ("001/2023", "in-force", at.date())
     assert [get(one).status_code for one in pages] == [200, 200]
@@ -138,7 +138,7 @@ def test_it_comes_back_if_somebody_will_not_sign_and_keeps_its_number(world: Sim
     worlds_signing.sign(ours, world.coordination, at)
     signing.note_unsigned(signatory=theirs, reason="Falta una cláusula.", actor=world.liaison, at=at)
     with pytest.raises(Denied, match="todas las partes"):
-        actions.enact_pact(pact=pact, **world.by)
+        actions.WORKFLOW.publish(item=pact, **world.by)
 
     actions.recall_pact(pact=pact, reason="Piden otra cláusula.", **world.by)
     pact = actions.send_pact(pact=pact, **world.by)
@@ -266,4 +266,4 @@ def test_its_pages_cost_the_same_however_much_is_promised(world: SimpleNamespace
     for n in range(29):
         actions.save_promise(pact=large, values=worlds.terms(large, at, title=f"Conjunto {n}"), **world.by)
 
-    assert cost(actions.enact_pact(pact=worlds.sign(world, large, at), **world.by)) <= before
+    assert cost(actions.WORKFLOW.publish(item=worlds.sign(world, large, at), **world.by)) <= before

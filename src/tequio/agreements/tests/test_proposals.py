@@ -30,7 +30,8 @@ def lacks(pact, after=0):
 
 
 def test_each_step_has_its_state_and_its_office(world):
-    steps = {"change", "delete", "recall", "enact", "end", "offer"}
+    steps = {one: getattr(policies, f"can_{one}_pact") for one in ("change", "recall", "enact", "end", "offer")}
+    steps["delete"] = actions.WORKFLOW.can_delete
     for state, number, signed_on, allowed in (
         ("proposed", "", None, {"change", "delete"}),
         ("proposed", "1", None, {"change", "end"}),
@@ -44,7 +45,7 @@ def test_each_step_has_its_state_and_its_office(world):
             (world.liaison, allowed & {"offer"}),
             (world.citizen, set()),
         ):
-            assert {one for one in steps if getattr(policies, f"can_{one}_pact")(actor, pact)} == hers
+            assert {one for one, may in steps.items() if may(actor, pact)} == hers
     assert not policies.can_watch_terms(world.coordination)
 
 
@@ -58,14 +59,14 @@ def test_a_place_has_one_draft_of_its_template_and_what_was_approved_stays(world
     assert saved(word(text=f"{worlds.SHORT} Dos."), "pk", "version", "text") == (draft.pk, 2, f"{worlds.SHORT} Dos.")
     assert reading.find_approved(world.jurisdiction) == world.template
     assert set(telling.resolve_pacts([draft.urn, world.template.urn, world.pact.urn])) == {world.template.urn}
-    assert not policies.can_settle_template(world.liaison, draft)
-    actions.delete_template(template=clone(draft, version=3), **by)
+    assert not actions.TEMPLATE_WORKFLOW.can_publish(world.liaison, draft)
+    actions.TEMPLATE_WORKFLOW.delete(item=clone(draft, version=3), **by)
     actions.approve_template(template=draft, approved_by="Cabildo", approved_on=day(-1), **by)
     text, digest = telling.write_template_text(world.jurisdiction.pact_templates.first())
     assert [json.loads(text)[one] for one in ("version", "approved_by", "approved_on")] == [2, "Cabildo", "2023-06-11"]
     assert stated("agreements.template-approved", "text")[-1] == digest
     with denied("cannot be deleted: it has been public"):
-        actions.delete_template(template=draft, **by)
+        actions.TEMPLATE_WORKFLOW.delete(item=draft, **by)
 
 
 def test_a_proposal_lacks_nothing_on_the_last_day_and_says_each_thing_that_it_does(world, by):
@@ -89,7 +90,7 @@ def test_a_proposal_lacks_nothing_on_the_last_day_and_says_each_thing_that_it_do
     actions.remove_part(part=ally, **by)
     with refused("one promised dataset"):
         actions.send_pact(pact=pact, **by)
-    actions.delete_pact(pact=pact, **by)
+    actions.WORKFLOW.delete(item=pact, **by)
     assert not Pact.objects.exists()
 
 
@@ -191,7 +192,7 @@ def test_it_keeps_its_number_of_the_year_and_is_in_force_since_the_last_signatur
         [f"{pact.urn}#enact"],
         [],
     ]
-    enact, line = partial(actions.enact_pact, pact=pact, **by), pact.instrument.signatories.first()
+    enact, line = partial(actions.WORKFLOW.publish, item=pact, **by), pact.instrument.signatories.first()
     signed = line.state
     put(line, state="waiting")
     with denied("Every party must sign"):

@@ -88,7 +88,7 @@ def test_what_was_signed_after_its_term_is_neither_in_force_nor_a_proposal(world
     late = at + timedelta(days=366)
     worlds.sign_sent(world, pact, late)
     with refused("signed after its term"):
-        actions.enact_pact(pact=pact, actor=world.coordination, at=late)
+        actions.WORKFLOW.publish(item=pact, actor=world.coordination, at=late)
     client.force_login(world.coordination.user)
     page = client.get(pact.get_absolute_url())
     assert (page.status_code, "/en-vigor/" in page.text, "ya había terminado" in page.text) == (200, False, True)
@@ -99,7 +99,7 @@ def test_what_was_signed_after_its_term_is_neither_in_force_nor_a_proposal(world
 def test_one_dataset_does_not_keep_two_promises(world, at) -> None:
     pact, dataset = worlds.propose(world, at), datasets.published(world, at)
     actions.save_promise(pact=pact, values=worlds.terms(pact, at, title="Becas"), **world.by)
-    first, second = actions.enact_pact(pact=worlds.sign(world, pact, at), **world.by).promises.all()
+    first, second = actions.WORKFLOW.publish(item=worlds.sign(world, pact, at), **world.by).promises.all()
     actions.link_promise(promise=first, dataset=dataset, **world.by)
     with refused("already covers another delivery under", "dataset"):
         actions.link_promise(promise=second, dataset=dataset, **world.by)

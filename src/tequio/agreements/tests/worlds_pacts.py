@@ -62,4 +62,4 @@ def sign_sent(world: SimpleNamespace, sent: Any, at: datetime) -> Pact:
 
 def enact(world: SimpleNamespace, at: datetime, ally: Any = None, **promised: Any) -> Pact:
     signed = sign(world, propose(world, at, ally, **promised), at)
-    return actions.enact_pact(pact=signed, actor=world.coordination, at=at)
+    return actions.WORKFLOW.publish(item=signed, actor=world.coordination, at=at)

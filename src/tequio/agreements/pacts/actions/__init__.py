@@ -1,7 +1,7 @@
 """Every change of data agreements."""
 
 from tequio.agreements.pacts.actions.course import (
-    enact_pact,
+    WORKFLOW,
     end_pact,
     expire_pact,
     give_way,
@@ -13,11 +13,10 @@ from tequio.agreements.pacts.actions.course import (
     suspend_pact,
 )
 from tequio.agreements.pacts.actions.proposing import (
-    delete_pact,
     remove_part,
     save_addendum,
     save_pact,
     save_party,
     save_promise,
 )
-from tequio.agreements.pacts.actions.wording import approve_template, delete_template, word_template
+from tequio.agreements.pacts.actions.wording import TEMPLATE_WORKFLOW, approve_template, word_template

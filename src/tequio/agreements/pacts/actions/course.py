@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date, datetime
 from typing import Any
 
@@ -23,11 +23,65 @@ from tequio.formalities.signing.models import Instrument
 from tequio.formalities.signing.vocab import InstrumentState
 from tequio.jobs.actions import queue_letter
 from tequio.kit.actor import Actor
-from tequio.kit.locking import reload_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.locking import lock_row
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.reason import take_reason
+from tequio.people.actions import Workflow
 from tequio.record.actions import audit, record
 from tequio.web.letters import write_letter
+
+
+class PactWorkflow(Workflow[Pact]):
+    """How a signed agreement is put in force, or a proposal deleted. It is not withdrawn, but amended or ended."""
+
+    model = Pact
+    drafted, deleted, published = events.PactPrepared, events.PactDeleted, events.PactEnacted
+
+    def can_keep(self, actor: Actor, item: Pact) -> Decision:
+        return policies.can_keep_pacts(actor, item.jurisdiction_id)
+
+    def can_change(self, actor: Actor, item: Pact) -> Decision:
+        return policies.can_change_pact(actor, item)
+
+    def can_publish(self, actor: Actor, item: Pact) -> Decision:
+        return policies.can_enact_pact(actor, item)
+
+    def is_out(self, item: Pact) -> bool:
+        """One that lost a signature stays public, and is put in force again."""
+        return item.stands
+
+    def lock(self, item: Pact) -> Pact:
+        if item.amends_id:
+            lock_row(Pact.objects, item.amends_id)
+        return lock_pact(item.pk)
+
+    def hash_words(self, item: Pact) -> str:
+        return write_pact_text(item)[1]
+
+    def describe_facts(self, item: Pact) -> dict[str, Any]:
+        return {"sha256": item.instrument and item.instrument.sha256}
+
+    def check_ready(self, item: Pact, at: datetime) -> None:
+        if not (in_term := policies.is_signed_in_term(item)):
+            raise Refused(None, in_term.reason)
+
+    def list_warnings(self, item: Pact, step: str) -> Iterable[Any]:
+        return item.promises.all() if step == "delete" else ()
+
+    def prepare(self, item: Pact, step: str, actor: Actor, at: datetime) -> None:
+        """Publish its sheet with it: it is in force since the last signature."""
+        if step == "publish" and item.instrument:
+            if item.amends_id and not item.is_public:
+                _carry_deliveries(item)
+            item.signed_on = policies.find_last_signature(item)
+            item.instrument = signing.publish_instrument(instrument=item.instrument, actor=actor, at=at)
+
+    def follow(self, item: Pact, actor: Actor, at: datetime) -> None:
+        if item.amends and item.amends.state != PactState.AMENDED:
+            give_way(addendum=item, actor=actor, at=at)
+
+
+WORKFLOW = PactWorkflow()
 
 
 @transaction.atomic
@@ -77,29 +131,6 @@ def recall_pact(*, pact: Pact, reason: str, actor: Actor, at: datetime) -> Pact:
     pact.state, pact.instrument, pact.template = PactState.PROPOSED, None, None
     pact.save()
     audit(trace_work(pact, state=pact.state, reason=pact.reason), actor=actor, at=at)
-    return pact
-
-
-@transaction.atomic
-def enact_pact(*, pact: Pact, actor: Actor, at: datetime) -> Pact:
-    """Publish an agreement that every party signed, with its sheet: it is in force since the last signature."""
-    if pact.amends_id:
-        lock_pact(pact.amends_id)
-    pact = lock_pact(pact.pk)
-    require(policies.can_enact_pact(actor, pact))
-    paper = reload_row(Instrument.objects, pact.instrument_id or 0)
-    days = [one.signed_on or pact.jurisdiction.day_of(one.settled_at or at) for one in paper.signatories.all()]
-    if not (in_term := policies.is_signed_in_term(pact)):
-        raise Refused(None, in_term.reason)
-    pact.instrument = signing.publish_instrument(instrument=paper, actor=actor, at=at)
-    replaces = pact.amends_id and not pact.is_public  # one that lost a signature and has it again did so before
-    pact.state, pact.signed_on = PactState.IN_FORCE, max(days)
-    pact.save()
-    if replaces:
-        _carry_deliveries(pact)
-    record(events.PactEnacted(**_cite_pact(pact), sha256=paper.sha256), actor=actor, at=at)
-    if replaces:
-        give_way(addendum=pact, actor=actor, at=at)
     return pact
 
 
@@ -170,9 +201,7 @@ def end_pact(*, pact: Pact, reason: str, actor: Actor, at: datetime) -> Pact:
 @transaction.atomic
 def resume_pact(*, pact: Pact, reason: str, actor: Actor, at: datetime) -> Pact:
     """Take back a mistaken end, saying why. Its days stay as signed; one never in force is a proposal again."""
-    if pact.amends_id:
-        lock_pact(pact.amends_id)
-    pact = lock_pact(pact.pk)
+    pact = WORKFLOW.lock(pact)
     require(policies.can_resume_pact(actor, pact, at))
     undone = {"ended_on": str(pact.ended_on), "reason": pact.reason}
     undone |= {"on": str(pact.jurisdiction.day_of(at)), "why": take_reason(reason)}

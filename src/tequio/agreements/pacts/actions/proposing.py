@@ -9,7 +9,7 @@ from typing import Any
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from tequio.agreements.pacts import events, policies
+from tequio.agreements.pacts import policies
 from tequio.agreements.pacts.actions._holding import lock_pact, take_words, trace_work
 from tequio.agreements.pacts.models import Pact, PactParty, PromisedDataset
 from tequio.agreements.pacts.queries.reading import commitments_to_join, is_in_term, meetings_to_cite, read_amended
@@ -167,16 +167,3 @@ def remove_part(*, part: PactParty | PromisedDataset, actor: Actor, at: datetime
     require((policies.can_choose_parties if isinstance(part, PactParty) else policies.can_change_pact)(actor, pact))
     part.delete()
     audit(trace_work(pact, removed=str(part)), actor=actor, at=at)
-
-
-@transaction.atomic
-def delete_pact(*, pact: Pact, actor: Actor, at: datetime) -> None:
-    """Delete a proposal that never went to signature."""
-    pact = lock_pact(pact.pk)
-    require(policies.can_delete_pact(actor, pact))
-    pact.delete()
-    audit(
-        events.PactDeleted(tenant=pact.jurisdiction.urn, subject=pact.urn, before={"title": pact.title}),
-        actor=actor,
-        at=at,
-    )

@@ -2,7 +2,9 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date, datetime
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -10,14 +12,36 @@ from django.utils.translation import gettext as _
 from tequio.agreements.pacts import events, policies
 from tequio.agreements.pacts.actions._holding import lock_numbers, take_words, trace_work
 from tequio.agreements.pacts.models import PactTemplate
-from tequio.agreements.pacts.queries.telling import write_template_text
 from tequio.agreements.pacts.vocab import LONGEST_TEXT, NEEDED, PLACEHOLDERS
 from tequio.formalities.correspondence.queries import find_placeholders, find_stray_brace
 from tequio.kit.actor import Actor
-from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
+from tequio.people.actions import Workflow
 from tequio.people.models import Jurisdiction
-from tequio.record.actions import audit, record
+from tequio.record.actions import audit
+
+
+class PactTemplateWorkflow(Workflow[PactTemplate]):
+    """How a template is published as it is approved, or deleted before. Then only another version follows."""
+
+    model = PactTemplate
+    drafted, deleted, published = events.PactPrepared, events.PactDeleted, events.PactTemplateApproved
+
+    def can_keep(self, actor: Actor, item: PactTemplate) -> Decision:
+        return policies.can_keep_pacts(actor, item.jurisdiction_id)
+
+    def fill(self, item: PactTemplate, values: Mapping[str, Any], at: datetime) -> None:
+        """Take approved_by and approved_on."""
+        if values["approved_on"] > item.jurisdiction.day_of(at):
+            raise Refused("approved_on", _("That day has not come yet."))
+        item.approved_by, item.approved_on = take_words("approved_by", values["approved_by"]), values["approved_on"]
+
+    def prepare(self, item: PactTemplate, step: str, actor: Actor, at: datetime) -> None:
+        if step == "publish" and not item.approved_on:
+            raise Refused("approved_on", _("Note its approval"))
+
+
+TEMPLATE_WORKFLOW = PactTemplateWorkflow()
 
 
 @transaction.atomic
@@ -48,22 +72,5 @@ def approve_template(
     *, template: PactTemplate, approved_by: str, approved_on: date, actor: Actor, at: datetime
 ) -> PactTemplate:
     """Note who approved a template, and publish it: what goes to signature from now on has its words."""
-    template = lock_row(PactTemplate.objects, template.pk)
-    require(policies.can_settle_template(actor, template))
-    place = template.jurisdiction
-    if approved_on > place.day_of(at):
-        raise Refused("approved_on", _("That day has not come yet."))
-    template.approved_by, template.approved_on = take_words("approved_by", approved_by), approved_on
-    template.save()
-    text = write_template_text(template)[1]
-    record(events.PactTemplateApproved(tenant=place.urn, subject=template.urn, text=text), actor=actor, at=at)
-    return template
-
-
-@transaction.atomic
-def delete_template(*, template: PactTemplate, actor: Actor, at: datetime) -> None:
-    """Delete the draft of a template."""
-    template = lock_row(PactTemplate.objects, template.pk)
-    require(policies.can_settle_template(actor, template))
-    template.delete()
-    audit(events.PactDeleted(tenant=template.jurisdiction.urn, subject=template.urn), actor=actor, at=at)
+    values = {"approved_by": approved_by, "approved_on": approved_on}
+    return TEMPLATE_WORKFLOW.publish(item=template, values=values, actor=actor, at=at)

@@ -8,7 +8,7 @@ from typing import Any
 from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
-from tequio.agreements.pacts.events import PACT_FIELDS, PACT_LINKS, TEMPLATE_FIELDS
+from tequio.agreements.pacts.events import PACT_FIELDS, PACT_LINKS
 from tequio.agreements.pacts.models import Pact, PactTemplate
 from tequio.agreements.pacts.queries.reading import approved_templates, public_pacts
 from tequio.agreements.pacts.vocab import PactState
@@ -39,7 +39,9 @@ def describe_parts(name: str, pact: Pact) -> list[dict[str, str]]:
 
 def write_pact_text(pact: Pact) -> tuple[str, str]:
     """Return the public text of an agreement as canonical JSON, and its SHA-256 in hex: what its facts cite."""
-    told = _describe_fields(pact, PACT_FIELDS) | {name: read_urn(name, pact) for name in PACT_LINKS}
+    told: dict[str, Any] = {"type": "pact", "id": pact.urn, "jurisdiction": pact.jurisdiction.urn}
+    told |= {name: json_value(getattr(pact, name)) for name in PACT_FIELDS}
+    told |= {name: read_urn(name, pact) for name in PACT_LINKS}
     if pact.amends:
         told |= {"amends": pact.amends.urn, "motive": pact.motive}
     if pact.undone_ends:
@@ -49,12 +51,7 @@ def write_pact_text(pact: Pact) -> tuple[str, str]:
 
 def write_template_text(template: PactTemplate) -> tuple[str, str]:
     """Return the same of a template."""
-    return encode_document(_describe_fields(template, TEMPLATE_FIELDS))
-
-
-def _describe_fields(thing: Pact | PactTemplate, fields: Iterable[str]) -> dict[str, Any]:
-    named = {"type": parse(thing.urn).kind, "id": thing.urn, "jurisdiction": thing.jurisdiction.urn}
-    return named | {name: json_value(getattr(thing, name)) for name in fields}
+    return template.write_text()
 
 
 def _keep_named(rows: QuerySet[Any], kind: str, urns: Iterable[str]) -> list[Any]:

@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from django.views.decorators.http import require_POST, require_safe
 
 from tequio.agreements.pacts import actions, forms, papers, policies
+from tequio.agreements.pacts.lists import PACTS
 from tequio.agreements.pacts.models import Pact
 from tequio.agreements.pacts.queries import owing, reading, telling
 from tequio.agreements.pacts.queries.reading import find_pact
@@ -27,6 +28,7 @@ from tequio.web.downloads import answer_file
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Way, links_of
 
 _VERBS = (
@@ -36,8 +38,9 @@ _VERBS = (
     Way(_("Withdraw it from signature"), "agreements:recall_pact", policies.can_recall_pact),
     Way(_("End the data agreement"), "agreements:end_pact", policies.can_end_pact),
     Way(_("Undo its end"), "agreements:resume_pact", lambda actor, pact: policies.can_resume_pact(actor, pact, now())),
-    Way(_("Delete the draft"), "agreements:delete_pact", policies.can_delete_pact),
+    Way(_("Delete the draft"), "agreements:delete_pact", actions.WORKFLOW.can_delete),
 )
+PAGES = WorkflowPages(actions.WORKFLOW, find_pact, lambda request, *_ids, **_keys: PACTS.link(request).url)
 
 
 @require_safe
@@ -118,17 +121,6 @@ def send_pact(request: Request, public_id: str) -> HttpResponse:
         messages.success(
             request, _("Those who sign with an account will get an email. Give the PDF to the other parties.")
         )
-    return redirect(pact)
-
-
-@login_required
-@require_POST
-def enact_pact(request: Request, public_id: str) -> HttpResponse:
-    """Put a signed agreement in force."""
-    pact = find_pact(request, public_id)
-    with showing_refusals(request):
-        actions.enact_pact(pact=pact, actor=request.actor, at=now())
-        messages.success(request, _("The data agreement is in force, and public."))
     return redirect(pact)
 
 

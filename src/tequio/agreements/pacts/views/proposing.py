@@ -112,15 +112,6 @@ def _ask_to_drop(request: Request, pact: Pact, promise: PromisedDataset) -> Http
     )
 
 
-@login_required
-def delete_pact(request: Request, public_id: str) -> HttpResponse:
-    """Delete a proposal, after asking."""
-    pact = find_pact(request, public_id)
-    require(policies.can_delete_pact(request.actor, pact))
-    delete, register = partial(actions.delete_pact, pact=pact), PACTS.link(request).url
-    return ask_to_delete(request, delete, name=pact, goes=pact.promises.all(), back=pact.link, then=register)
-
-
 def _find_proposal(request: Request, public_id: str) -> Pact:
     pact = find_pact(request, public_id)
     require(policies.can_change_pact(request.actor, pact))

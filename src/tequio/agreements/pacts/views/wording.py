@@ -21,7 +21,8 @@ from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 
@@ -57,7 +58,9 @@ def word_template(request: Request) -> HttpResponse:
 def approve_template(request: Request, public_id: str) -> HttpResponse:
     """Note the approval of a draft."""
     found = _find_template(request, public_id)
-    require(policies.can_settle_template(request.actor, found))
+    require(actions.TEMPLATE_WORKFLOW.can_request(request.actor, found, "publish"))
+    if found.is_public:
+        return redirect(found)
     return answer_form(
         request,
         forms.ApprovalForm(posted(request)),
@@ -69,16 +72,12 @@ def approve_template(request: Request, public_id: str) -> HttpResponse:
     )
 
 
-@login_required
-def delete_template(request: Request, public_id: str) -> HttpResponse:
-    """Delete a draft, after asking."""
-    found = _find_template(request, public_id)
-    require(policies.can_settle_template(request.actor, found))
-    delete, back = partial(actions.delete_template, template=found), Link(found, found.get_absolute_url())
-    return ask_to_delete(request, delete, name=found, back=back, then=TEMPLATES.link(request).url)
-
-
 def _find_template(request: Request, public_id: str) -> PactTemplate:
     is_keeper = policies.can_keep_pacts(request.actor, request.jurisdiction)
     rows = reading.pact_templates() if is_keeper else reading.approved_templates()
     return get_object_or_404(rows, jurisdiction=request.jurisdiction, public_id=public_id)
+
+
+PAGES = WorkflowPages(
+    actions.TEMPLATE_WORKFLOW, _find_template, lambda request, *_ids, **_keys: TEMPLATES.link(request).url
+)
