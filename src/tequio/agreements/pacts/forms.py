@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
+from copy import deepcopy
 from typing import Any
 
 from django import forms
@@ -11,7 +12,15 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.agreements.pacts.models import Pact, PactParty, PromisedDataset
 from tequio.agreements.pacts.queries import reading
-from tequio.agreements.pacts.vocab import LONGEST_NOTE, LONGEST_TEXT, NEEDED, PLACEHOLDERS, OpenFormat
+from tequio.agreements.pacts.vocab import (
+    LONGEST_NOTE,
+    LONGEST_TEXT,
+    MOST_PROMISES,
+    NEEDED,
+    NEW_PROMISE,
+    PLACEHOLDERS,
+    OpenFormat,
+)
 from tequio.agreements.vocab import LONGEST_LINE
 from tequio.catalogue.vocab import Frequency
 from tequio.files.vocab import OPEN_LICENCES, Licence
@@ -101,7 +110,7 @@ class PactForm(ValuesForm):
 
 
 class AddendumForm(ValuesForm):
-    """Why an agreement is amended, and its words and term from then on."""
+    """Why an agreement is amended, and its words, term and datasets from then on."""
 
     motive = forms.CharField(
         label=_("Why it is amended"),
@@ -115,6 +124,59 @@ class AddendumForm(ValuesForm):
         super().__init__(
             data, initial=_read_initial(pact, self.base_fields) | ({"motive": ""} if pact.is_public else {})
         )
+        self.parties, held = list(pact.parties.all()), list(pact.promises.all())
+        self.held: dict[str, PromisedDataset | None] = {one.origin: one for one in held}
+        if len(held) < MOST_PROMISES:
+            self.held[NEW_PROMISE] = None
+        if self.is_bound:  # what the page did not show stays as it is
+            self.held = {key: one for key, one in self.held.items() if f"{key}-title" in data}
+        for key, one in self.held.items():
+            self._ask_terms(key, one or (held[-1] if held else None))
+
+    def _ask_terms(self, key: str, like: PromisedDataset | None) -> None:
+        fields: dict[str, Any] = deepcopy(PromiseForm.base_fields)
+        names = list(enumerate(map(str, self.parties)))
+        fields["party"] = forms.TypedChoiceField(label=fields["party"].label, choices=names, coerce=int)
+        start = _read_initial(like, fields) | ({"party": self.parties.index(like.party)} if like else {})
+        if key == NEW_PROMISE:
+            for name in ("title", "first_due_on"):
+                fields[name].required, fields[name].is_needed, start[name] = False, True, None
+        else:
+            fields["drop"] = forms.BooleanField(label=_("It is no longer promised."), required=False)
+        self.fields |= {f"{key}-{name}": one for name, one in fields.items()}
+        self.initial = {**self.initial, **{f"{key}-{name}": one for name, one in start.items()}}
+
+    def clean(self) -> None:
+        """Ask for a new dataset's name and day together."""
+        names = (f"{NEW_PROMISE}-title", f"{NEW_PROMISE}-first_due_on")
+        for name in names if any(map(self.data.get, names)) else ():
+            if not (self.cleaned_data.get(name) or name in self.errors or name not in self.fields):
+                self.add_error(name, self.fields[name].error_messages["required"])
+
+    @property
+    def own_fields(self) -> list[Any]:
+        """The fields that are of no dataset."""
+        return [self[name] for name in self.base_fields]
+
+    @property
+    def rows(self) -> list[tuple[PromisedDataset | None, list[Any], bool]]:
+        """Each promise, and then a new one, with its fields and whether something was typed in them."""
+        found = [(one, [self[name] for name in self._name_fields(key)]) for key, one in self.held.items()]
+        return [(one, own, self.is_bound and any(f.errors or f._has_changed() for f in own)) for one, own in found]
+
+    def _name_fields(self, key: str) -> list[str]:
+        return [name for name in self.fields if name.startswith(f"{key}-")]
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """Its words, the promises that change, and whether it goes to signature."""
+        said, promises = self.cleaned_data, {}
+        for key in self.held:
+            terms = {name: said[f"{key}-{name}"] for name in PromiseForm.base_fields}
+            if terms["title"] and set(self._name_fields(key)) & set(self.changed_data):
+                promises[key] = None if said.get(f"{key}-drop") else terms
+        values = {name: said[name] for name in self.base_fields}
+        return {"values": values, "promises": promises, "is_sent": "send" in self.data}
 
 
 class PartyForm(ValuesForm):

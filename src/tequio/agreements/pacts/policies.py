@@ -54,7 +54,12 @@ def can_give_way(actor: Actor, addendum: Pact) -> Decision:
     """Let the amended agreement give way: once its addendum is in force."""
     if not (addendum.amends and addendum.state == PactState.IN_FORCE and addendum.amends.state != PactState.AMENDED):
         return no(_("This data agreement is not in force."))
-    return can_keep_pacts(actor, addendum.jurisdiction_id)
+    return _can_conclude(actor, addendum)
+
+
+def _can_conclude(actor: Actor, pact: Pact) -> Decision:
+    """The installation puts an addendum in force, with its last signature."""
+    return YES if pact.amends_id and isinstance(actor, System) else can_keep_pacts(actor, pact.jurisdiction_id)
 
 
 def can_recall_pact(actor: Actor, pact: Pact) -> Decision:
@@ -67,7 +72,7 @@ def can_recall_pact(actor: Actor, pact: Pact) -> Decision:
 def _can_settle_signing(actor: Actor, pact: Pact) -> Decision:
     if pact.state != PactState.SIGNING:
         return no(_("This data agreement is not in signature."))
-    return can_keep_pacts(actor, pact.jurisdiction_id)
+    return _can_conclude(actor, pact)
 
 
 def can_enact_pact(actor: Actor, pact: Pact) -> Decision:

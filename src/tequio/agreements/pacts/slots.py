@@ -26,6 +26,7 @@ def fill(part: str) -> None:
     signing.kept_pages.add(telling.link_signed_pact)
     signing.stakes.add(telling.tell_stake)
     signing.undoers.add(lambda instrument, at: actions.suspend_pact(instrument=instrument, actor=SYSTEM, at=at))
+    signing.closers.add(tasks.notice_closed_sheet)
     finding.sources.add(telling.findable_pacts)
     people.duties.add_if_used(owing.list_pact_duties)
     people.abilities.add(

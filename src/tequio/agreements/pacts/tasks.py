@@ -3,20 +3,38 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from contextlib import suppress
 from datetime import timedelta
 
 from tequio.agreements.pacts import actions
 from tequio.agreements.pacts.models import Pact, PactParty
 from tequio.agreements.pacts.queries.owing import Reach
 from tequio.agreements.pacts.vocab import PactState
+from tequio.formalities.signing.models import Instrument
 from tequio.jobs.actions import job
 from tequio.jobs.queries import Appointment
 from tequio.jobs.vocab import daily
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.part import leads_on
+from tequio.kit.policy import Denied, Refused
 from tequio.notices.queries import rule_of
 from tequio.people.models import Jurisdiction
+from tequio.record import queries as record
+
+
+def notice_closed_sheet(instrument: Instrument) -> None:
+    """Leave to a job what follows from the last signature of an agreement: nothing may undo that signature."""
+    if instrument.about.startswith(record.urn("pact", "")):
+        enact_addendum.enqueue(instrument_id=instrument.pk)
+
+
+@job()
+def enact_addendum(instrument_id: int) -> None:
+    """Put in force an addendum that every party signed. If it cannot be, its page tells the coordination why."""
+    for addendum in Pact.objects.filter(instrument=instrument_id, state=PactState.SIGNING).exclude(amends=None):
+        with suppress(Denied, Refused):
+            actions.WORKFLOW.publish(item=addendum, actor=SYSTEM, at=now())
 
 
 @job()

@@ -50,3 +50,4 @@ DATASETS = "conjuntos"
 NEEDED = ("partes", "objeto", DATASETS, "vigencia")
 PLACEHOLDERS = (*NEEDED, "declaraciones", "reunion", "lugar", "fecha", "numero")
 LONGEST_NOTE, LONGEST_TEXT, MOST_PARTIES, MOST_PROMISES = 2000, 30_000, 12, 100
+NEW_PROMISE = "nuevo"  # in the form of an addendum, where the others have their origin

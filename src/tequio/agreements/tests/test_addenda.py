@@ -75,6 +75,57 @@ def test_changes_by_an_addendum_and_both_pages_say_what_held_before(world: Simpl
     assert [one for one in (*said, MOTIVE, "Convenio 001/2023") if strip_letters(one) not in letters] == []
 
 
+def read_form(client: Client, url: str) -> dict[str, Any]:
+    return {one.name: "" if one.value() is None else one.value() for one in client.get(url).context["form"]}
+
+
+@pytest.mark.postgres
+def test_is_amended_by_one_form_and_the_signatures_of_its_parties(
+    world: SimpleNamespace, at: datetime, printed: Any
+) -> None:
+    pact, client = worlds.enact(world, at), Client()
+    url, key = f"{pact.get_absolute_url()}modificar/", pact.promises.get().public_id
+    client.force_login(world.coordination.user)
+    typed = read_form(client, url) | {"motive": MOTIVE, "send": "1"}
+    new = {"nuevo-title": "Talleres", "nuevo-first_due_on": "2023-09-01", f"{key}-format": "json"}
+    for wrong, words in (
+        ({}, "no cambia nada"),
+        ({"nuevo-title": "Talleres"}, 'id="id_nuevo-first_due_on_error"'),
+        (new | {f"{key}-first_due_on": "2020-01-01"}, f'id="id_{key}-first_due_on_error"'),
+    ):
+        refusal = client.post(url, typed | wrong).text
+        assert (words in refusal, MOTIVE in refusal, pact.addenda.exists()) == (True, True, False)
+
+    answers = [client.post(url, typed | new)["Location"] for _twice in range(2)]
+    addendum: Any = reread(pact.addenda.get())
+    assert answers == [addendum.instrument.address("sign", 1), addendum.get_absolute_url()]
+    drain()
+    assert reread(addendum).state == "signing"
+    worlds.sign_sent(world, addendum, at)
+    drain()
+
+    assert (reread(pact).state, reread(addendum).state, is_cited(reread(addendum))) == ("amended", "in-force", True)
+    assert [(one.title, one.format) for one in reread(addendum).promises.all()] == [
+        ("Visitas", "json"),
+        ("Talleres", "csv"),
+    ]
+    url = f"{addendum.get_absolute_url()}modificar/"
+    client.post(url, read_form(client, url) | {"motive": MOTIVE, f"{key}-drop": "on"})
+    assert [one.title for one in addendum.addenda.get(state="proposed").promises.all()] == ["Talleres"]
+
+
+def test_is_not_put_in_force_by_the_site_if_it_is_the_first_or_amends_what_ended(
+    world: SimpleNamespace, at: datetime, by: dict[str, Any], printed: Any
+) -> None:
+    pact = worlds.enact(world, at)
+    waiting = [worlds.sign(world, one, at) for one in (worlds.propose(world, at), amend(world, pact, at, title="Otro"))]
+    actions.end_pact(pact=pact, reason="Cerró.", **by)
+
+    drain()
+
+    assert [reread(one).state for one in waiting] == ["signing", "signing"]
+
+
 def test_keeps_what_was_delivered_and_its_past_days_through_two_addenda(
     world: SimpleNamespace, at: datetime, dataset: Any, printed: Any
 ) -> None:

@@ -33,6 +33,8 @@ kept_pages: Slot[[Actor, Instrument], Link | None] = Slot("formalities.kept_page
 stakes: Slot[[Instrument], str | None] = Slot("formalities.stakes")
 # Whoever rested something on them undoes that, in the transaction that takes a signature off.
 undoers: Slot[[Instrument, datetime], None] = Slot("formalities.undoers")
+# Whoever waits for a sheet to close is told, in the transaction that closes it.
+closers: Slot[[Instrument], None] = Slot("formalities.closers")
 
 
 @dataclass(frozen=True)

@@ -11,6 +11,7 @@ from django.utils.translation import gettext as _
 
 from tequio.agreements.pacts import policies
 from tequio.agreements.pacts.actions._holding import lock_pact, take_words, trace_work
+from tequio.agreements.pacts.actions.course import send_pact
 from tequio.agreements.pacts.models import Pact, PactParty, PromisedDataset
 from tequio.agreements.pacts.queries.reading import commitments_to_join, is_in_term, meetings_to_cite, read_amended
 from tequio.agreements.pacts.vocab import LONGEST_NOTE, MOST_PARTIES, MOST_PROMISES, OpenFormat, PactState
@@ -52,10 +53,19 @@ def save_pact(
 
 
 @transaction.atomic
-def save_addendum(*, pact: Pact, values: Mapping[str, Any], actor: Actor, at: datetime) -> Pact:
+def save_addendum(
+    *,
+    pact: Pact,
+    values: Mapping[str, Any],
+    promises: Mapping[str, Mapping[str, Any] | None] | None = None,
+    is_sent: bool = False,
+    actor: Actor,
+    at: datetime,
+) -> Pact:
     """Propose an addendum to an agreement in force, as a copy of its terms; or change that proposal.
 
-    `values` has motive, title, purpose and ends_on. Its datasets are then changed like those of any proposal.
+    `values` has motive, title, purpose and ends_on. `promises` has the terms of those that change, by their `origin`
+    or NEW_PROMISE, with the party by its position; None takes one out. If it `is_sent`, it goes to signature at once.
     """
     pact = lock_pact(pact.pk)
     is_new = not (pact.amends_id and pact.state == PactState.PROPOSED)
@@ -68,7 +78,24 @@ def save_addendum(*, pact: Pact, values: Mapping[str, Any], actor: Actor, at: da
     if is_new:
         _copy_terms(pact, addendum)
     audit(trace_work(addendum, title=addendum.title), actor=actor, at=at)
-    return addendum
+    if promises:
+        _change_promises(lock_pact(addendum.pk), promises, actor, at)
+    return send_pact(pact=addendum, actor=actor, at=at) if is_sent else addendum
+
+
+def _change_promises(
+    addendum: Pact, promises: Mapping[str, Mapping[str, Any] | None], actor: Actor, at: datetime
+) -> None:
+    held, parties = {one.origin: one for one in addendum.promises.all()}, list(addendum.parties.all())
+    for key, terms in sorted(promises.items(), key=lambda one: one[1] is not None):
+        try:
+            if terms is not None:
+                values = {**terms, "party": parties[terms["party"]]}
+                save_promise(pact=addendum, part=held.get(key), values=values, actor=actor, at=at)
+            elif key in held:
+                remove_part(part=held[key], actor=actor, at=at)
+        except Refused as refusal:
+            raise Refused(f"{key}-{refusal.field}", refusal.reason) from None
 
 
 def _copy_terms(pact: Pact, addendum: Pact) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
+from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
@@ -14,6 +15,7 @@ from tequio.agreements.pacts import actions, forms, policies
 from tequio.agreements.pacts.lists import PACTS
 from tequio.agreements.pacts.models import Pact, PromisedDataset
 from tequio.agreements.pacts.queries.reading import find_pact, find_proposed_addendum
+from tequio.formalities.signing.queries import read_sheet
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.web.forms import RefusableForm, posted
@@ -50,8 +52,13 @@ def amend_pact(request: Request, public_id: str) -> HttpResponse:
     pact = find_pact(request, public_id)
     require(policies.can_keep_pacts(request.actor, request.jurisdiction))
     begun = find_proposed_addendum(pact)
+    if begun and begun.instrument_id:
+        messages.warning(request, _("An amending agreement is under way already: go on with that one."))
+        return redirect(begun)
     require(policies.can_change_pact(request.actor, begun) if begun else policies.can_amend_pact(request.actor, pact))
-    return _write_addendum(request, begun or pact, _("Propose an amending agreement"))
+    return _write_addendum(
+        request, find_pact(request, begun.public_id) if begun else pact, _("Propose an amending agreement")
+    )
 
 
 def _write_addendum(request: Request, pact: Pact, title: Any) -> HttpResponse:
@@ -60,11 +67,20 @@ def _write_addendum(request: Request, pact: Pact, title: Any) -> HttpResponse:
         forms.AddendumForm(posted(request), pact=pact),
         partial(actions.save_addendum, pact=pact),
         title=title,
-        lede=_("Next you can add, change or take out datasets. Nothing changes until the same parties sign it."),
+        template="agreements/pacts/addendum.html",
         back=pact.link,
-        done=_("The draft was saved."),
-        then=redirect,
+        then=partial(_lead_on, request),
     )
+
+
+def _lead_on(request: Request, addendum: Pact) -> HttpResponse:
+    """Go to one's own signature, if it was sent for that; else to its page."""
+    if (paper := addendum.instrument) is None:
+        messages.success(request, _("The draft was saved."))
+        return redirect(addendum)
+    messages.success(request, _("Those who sign with an account will get an email. Give the PDF to the other parties."))
+    mine = read_sheet(paper, request.actor, is_keeper=True).mine
+    return redirect(paper.address("sign", mine[0].order) if mine else addendum)
 
 
 @login_required

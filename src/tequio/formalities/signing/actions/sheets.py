@@ -295,6 +295,8 @@ def _write_lines(
     instrument.state = InstrumentState.COMPLETE if is_complete else InstrumentState.OPEN
     instrument.completed_at = (instrument.completed_at or at) if is_complete else None
     instrument.save()
+    if is_complete:
+        queries.closers.ask(instrument)
     return is_complete
 
 
