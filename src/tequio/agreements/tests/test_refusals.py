@@ -14,6 +14,8 @@ from tequio.agreements.forms import PledgeForm
 from tequio.agreements.pacts import actions
 from tequio.agreements.pacts.actions import proposing
 from tequio.agreements.pacts.forms import BackingForm
+from tequio.agreements.pacts.queries.reading import has_milestones
+from tequio.agreements.pacts.views import course
 from tequio.agreements.tests import worlds_pacts as worlds
 from tequio.agreements.tests.worlds import published
 from tequio.catalogue.tests import worlds as datasets
@@ -23,6 +25,7 @@ from tequio.kit.actor import SYSTEM
 from tequio.people.tests import worlds as people
 from tequio.plans.actions import withdraw_plan
 from tequio.plans.tests import worlds as plans
+from tequio.tracking.vocab import NO_MILESTONE
 from tests.refusals import denied, refused
 
 pytestmark = pytest.mark.django_db
@@ -80,6 +83,7 @@ def test_an_agreement_is_evidence_only_for_whoever_answers_for_the_milestone(at)
     with translation.override("en"):
         assert "responsible for this milestone" in form(actor=world.other_liaison).errors["milestone"][0]
     assert form(actor=world.liaison).is_valid()
+    assert [has_milestones(pact, one) for one in (world.liaison, world.monitoring)] == [True, False]
 
 
 @pytest.mark.slow
@@ -129,3 +133,20 @@ def test_nothing_of_a_withdrawn_plan_is_offered_or_cited(at) -> None:
     assert not PledgeForm(jurisdiction=world.jurisdiction).fields["commitment"].queryset
     with refused("public commitments", "commitment"):
         published(world, at, commitment=world.lab)
+
+
+@pytest.mark.slow
+def test_a_page_gives_the_reason_where_its_link_would_lead_nowhere(world, at, client, monkeypatch) -> None:
+    def find(pact, *words: str) -> list[bool]:
+        page = client.get(pact.get_absolute_url()).text
+        return [one in page for one in words]
+
+    pact, draft = worlds.enact(world, at), worlds.propose(world, at)
+    client.force_login(world.coordination.user)
+    assert find(pact, "/evidencia/", str(NO_MILESTONE), "/vincular/", "Se podrá vincular") == [False, True, False, True]
+    datasets.published(world, at)
+    assert find(pact, "/vincular/", "Se podrá vincular") == [True, False]
+    assert find(draft, "partes/agregar", "conjuntos/agregar") == [True, True]
+    monkeypatch.setattr(course, "MOST_PARTIES", 2)
+    monkeypatch.setattr(course, "MOST_PROMISES", 1)
+    assert find(draft, "partes/agregar", "conjuntos/agregar", "2 partes", "1 conjuntos") == [False, False, True, True]

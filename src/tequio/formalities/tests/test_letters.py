@@ -19,6 +19,7 @@ from tequio.files.tests import scans
 from tequio.formalities.correspondence import actions, papers, queries
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.queries import normalise_number
+from tequio.formalities.correspondence.views import reading
 from tequio.formalities.tests import worlds_letters as worlds
 from tequio.kit.policy import Denied, Refused
 from tequio.people.queries import duties_of
@@ -239,3 +240,16 @@ def test_a_draft_with_a_gap_names_it_instead_of_offering_its_folio(world: Simple
     assert "/emitir/" in client.get(whole.get_absolute_url()).text
     shown = client.get(gapped.get_absolute_url()).text
     assert ("/emitir/" in shown, "primero: sede" in shown) == (False, True)
+
+
+def test_a_letter_says_why_it_takes_no_answer_or_annex_instead_of_a_link(world, at, monkeypatch) -> None:
+    letter, keeper = worlds.registered(world, at), browse(world.coordination)
+
+    def find() -> list[bool]:
+        page = keeper.get(letter.get_absolute_url()).text
+        return [one in page for one in ("?responde=", "Para responderlo", "/anexar/", "0 anexos")]
+
+    assert find() == [False, True, True, False]
+    worlds.unit(world, at)
+    monkeypatch.setattr(reading, "MOST_ANNEXES", 0)
+    assert find() == [True, False, False, True]

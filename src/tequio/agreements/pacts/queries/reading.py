@@ -30,7 +30,7 @@ from tequio.people.queries import Officer, Request, institution_and_merged
 from tequio.plans.models import Commitment, Milestone
 from tequio.plans.vocab import State
 from tequio.tracking.models import Evidence
-from tequio.tracking.queries import evidence_visible_to
+from tequio.tracking.queries import answered_by, evidence_visible_to
 from tequio.web.ways import Link
 
 _READY = Path(__file__).parent.parent / "data" / "template.txt"
@@ -219,6 +219,11 @@ def milestones_to_back(pact: Pact) -> QuerySet[Milestone]:
     found = Milestone.objects.filter(commitment__in=commitments_to_join(pact.jurisdiction))
     found = found.filter(Q(means__kind=EvidenceKind.AGREEMENT) | Q(commitment=pact.commitment_id))
     return found.distinct().order_by("commitment_id", "order", "pk")
+
+
+def has_milestones(pact: Pact, actor: Actor) -> bool:
+    """Tell whether an actor answers for any milestone that an agreement may prove."""
+    return milestones_to_back(pact).filter(pk__in=answered_by(actor).values("pk")).exists()
 
 
 def list_proven(pact: Pact, actor: Actor) -> list[Evidence]:

@@ -17,13 +17,14 @@ from tequio.agreements.pacts.lists import PACTS
 from tequio.agreements.pacts.models import Pact
 from tequio.agreements.pacts.queries import owing, reading, telling
 from tequio.agreements.pacts.queries.reading import find_pact
-from tequio.agreements.pacts.vocab import PactState
+from tequio.agreements.pacts.vocab import MOST_PARTIES, MOST_PROMISES, PactState
 from tequio.formalities.signing.queries import read_sheet, shows_files
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.tracking.actions import submit_evidence
+from tequio.tracking.vocab import NO_MILESTONE
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
@@ -31,10 +32,10 @@ from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Way, links_of
 
+_OFFER = Way(_("Hand it in as evidence"), "agreements:offer_pact", policies.can_offer_pact)
 _VERBS = (
     Way(_("Change its object and dates"), "agreements:change_pact", policies.can_change_pact),
     Way(_("Propose an amending agreement"), "agreements:amend_pact", policies.can_amend_pact),
-    Way(_("Hand it in as evidence"), "agreements:offer_pact", policies.can_offer_pact),
     Way(_("Withdraw it from signature"), "agreements:recall_pact", policies.can_recall_pact),
     Way(_("End the data agreement"), "agreements:end_pact", policies.can_end_pact),
     Way(_("Undo its end"), "agreements:resume_pact", lambda actor, pact: policies.can_resume_pact(actor, pact, now())),
@@ -48,19 +49,33 @@ def show_pact(request: Request, public_id: str) -> HttpResponse:
     """Show who promised what, how each dataset stands, and who signed."""
     pact, actor = find_pact(request, public_id), request.actor
     paper = pact.instrument
+    promises = [(one, policies.can_link_promise(actor, one.promise)) for one in owing.judge_promises(pact, now())]
     return page(
         request,
         "agreements/pacts/pact.html",
         pact=pact,
-        promises=[(one, policies.can_link_promise(actor, one.promise)) for one in owing.judge_promises(pact, now())],
+        promises=promises,
+        has_datasets=any(may for _one, may in promises) and _has_datasets(pact),
         headings=[_("Dataset"), _("What was agreed"), _("How it stands")],
         sheet=read_sheet(paper, actor) if paper and shows_files(actor, paper) else None,
         pieces=reading.list_proven(pact, actor) if pact.is_public else (),
-        verbs=links_of(_VERBS, request, pact),
+        **_offer_verbs(request, pact),
         mark=record.about(pact.urn) if pact.is_public else None,
         **_advise_keeper(request, pact),
         **_compare_terms(pact),
     )
+
+
+def _has_datasets(pact: Pact) -> bool:
+    return any(one.dataset_id for one in pact.promises.all()) or reading.datasets_to_link(pact).exists()
+
+
+def _offer_verbs(request: Request, pact: Pact) -> dict[str, Any]:
+    """Return what the reader can do with an agreement; where no milestone takes it, that instead of a link."""
+    verbs, offer = links_of(_VERBS, request, pact), links_of([_OFFER], request, pact)
+    if offer and not reading.has_milestones(pact, request.actor):
+        return {"verbs": verbs, "obstacle": NO_MILESTONE}
+    return {"verbs": [*offer, *verbs]}
 
 
 def _compare_terms(pact: Pact) -> dict[str, Any]:
@@ -84,6 +99,7 @@ def _advise_keeper(request: Request, pact: Pact) -> dict[str, Any]:
     return {
         "may_change": may_change,
         "may_choose": policies.can_choose_parties(actor, pact),
+        "most": {"parties": MOST_PARTIES, "promises": MOST_PROMISES},
         "proposed": reading.find_proposed_addendum(pact) if pact.is_public else None,
         "may_enact": policies.can_enact_pact(actor, pact) and policies.is_signed_in_term(pact),
         "lacks": reading.list_lacks(pact, today) if may_change else (),

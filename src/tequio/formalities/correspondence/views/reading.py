@@ -16,7 +16,7 @@ from tequio.formalities.correspondence import actions, papers, policies, queries
 from tequio.formalities.correspondence.lists import LETTERS, REGISTER
 from tequio.formalities.correspondence.models import Letter
 from tequio.formalities.correspondence.papers.setting import write_pdf, write_word
-from tequio.formalities.correspondence.vocab import WORDS
+from tequio.formalities.correspondence.vocab import MOST_ANNEXES, WORDS
 from tequio.formalities.correspondence.words import cut_private, find_placeholders, list_copies
 from tequio.formalities.signing import queries as signing
 from tequio.kit.policy import require
@@ -114,6 +114,8 @@ def _tell_keeping(request: Request, letter: Letter) -> dict[str, Any]:
         "may_note": policies.can_note_letter(actor, letter),
         "may_route": may_route,
         "may_answer": may_route and not is_own,
+        "has_units": may_route and not is_own and queries.units_of(actor).exists(),
+        "most": MOST_ANNEXES,
         "may_change": policies.can_change_letter(actor, letter),
         "buttons": PAGES.offer(request, letter),
         "may_issue": letter.is_draft and policies.can_issue_letter(actor, letter),
