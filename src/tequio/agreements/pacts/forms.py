@@ -162,7 +162,8 @@ class AddendumForm(ValuesForm):
     def rows(self) -> list[tuple[PromisedDataset | None, list[Any], bool]]:
         """Each promise, and then a new one, with its fields and whether something was typed in them."""
         found = [(one, [self[name] for name in self._name_fields(key)]) for key, one in self.held.items()]
-        return [(one, own, self.is_bound and any(f.errors or f._has_changed() for f in own)) for one, own in found]
+        typed = {*self.errors, *self.changed_data} if self.is_bound else set()
+        return [(one, own, any(field.name in typed for field in own)) for one, own in found]
 
     def _name_fields(self, key: str) -> list[str]:
         return [name for name in self.fields if name.startswith(f"{key}-")]

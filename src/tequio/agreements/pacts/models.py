@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Any
+from typing import Any, ClassVar
 
 from django.db import models
 from django.urls import reverse
@@ -37,6 +37,8 @@ class PactTemplate(Publishable):
     # A body or a unit, never a person.
     approved_by = models.CharField(max_length=LONGEST_LINE, blank=True)
     approved_on = models.DateField(null=True, blank=True)
+
+    objects: ClassVar[models.Manager[PactTemplate]] = models.Manager()
 
     class Meta:
         ordering = ["-version"]
@@ -90,6 +92,8 @@ class Pact(Publishable):
     motive = models.TextField(blank=True)
     # Each end that was taken back: its `ended_on` and `reason`, and `on` which day and `why` it was taken back.
     undone_ends = models.JSONField(default=list, blank=True)
+
+    objects: ClassVar[models.Manager[Pact]] = models.Manager()
 
     class Meta:
         ordering = ["-pk"]

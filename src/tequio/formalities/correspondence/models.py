@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
+
 from django.db import models
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
@@ -116,6 +118,8 @@ class Letter(Publishable):
     is_public = models.BooleanField(default=False)
     # Why it is no longer public.
     withdrawal = models.TextField(blank=True)
+
+    objects: ClassVar[models.Manager[Letter]] = models.Manager()
 
     class Meta:
         ordering = ["-dated_on", "-pk"]
@@ -247,6 +251,8 @@ class LetterTemplate(Publishable):
     text = models.TextField()
     legal_basis = models.TextField(blank=True)
     copies = models.TextField(blank=True)
+
+    objects: ClassVar[models.Manager[LetterTemplate]] = models.Manager()
 
     class Meta:
         ordering = ["name", "pk"]
