@@ -2,10 +2,10 @@
 
 from __future__ import annotations
 
-import re
-from collections.abc import Mapping
 from datetime import datetime, timedelta
 from decimal import Decimal
+from operator import attrgetter
+from typing import Any, ClassVar
 
 from django.db import models
 from django.db.models import Q
@@ -15,33 +15,18 @@ from django.utils.translation import gettext_lazy as _
 from tequio.files.models import File
 from tequio.kit import ids, secret
 from tequio.kit.suppression import LEAST
-from tequio.people.models import Institution, Jurisdiction, Office, Population, Profile
-from tequio.questionnaires.vocab import (
-    CHOICES,
-    DEFAULT_MOST_PER_HOUR,
-    LONG_LENGTH,
-    OTHER,
-    SHORT_LENGTH,
-    USUAL_SCALE,
-    WITH_OPTIONS,
-    Audience,
-    Channel,
-    Kind,
-    Naming,
-    ResponseState,
-    State,
-)
+from tequio.people.models import Institution, Jurisdiction, Office, Population, Profile, Publishable
+from tequio.people.vocab import Publicity
+from tequio.questionnaires import vocab
+from tequio.questionnaires.vocab import WITH_OPTIONS, Audience, Channel, Kind, Naming, ResponseState, State
 from tequio.record import queries as record
-
-PLACEHOLDER = re.compile(r"\{([a-z_]+)\}")
-POINT = re.compile(r"(-?[0-9]{1,2}\.[0-9]+) (-?[0-9]{1,3}\.[0-9]+)")
 
 
 class Rules(models.Model):
     """How a place takes answers; where there is no row, the default holds."""
 
     jurisdiction = models.OneToOneField(Jurisdiction, on_delete=models.CASCADE, related_name="+")
-    most_per_hour = models.PositiveIntegerField(default=DEFAULT_MOST_PER_HOUR)
+    most_per_hour = models.PositiveIntegerField(default=vocab.DEFAULT_MOST_PER_HOUR)
     least = models.PositiveSmallIntegerField(default=LEAST)  # the smallest count of people that results tell
 
     class Meta:
@@ -97,8 +82,16 @@ class Questionnaire(models.Model):
         return is_shown and self.state != State.DRAFT
 
 
-class Version(models.Model):
+class Version(Publishable):
     """The questions as they stood. Once published nothing in it changes: the record cites its hash."""
+
+    ROUTE = "questionnaires:{}"
+    reason: Any = ""
+    revision: Any = property(attrgetter("number"))
+    public_id: Any = property(attrgetter("questionnaire.public_id"))
+    jurisdiction: Any = property(attrgetter("questionnaire.jurisdiction"))
+    urn: Any = property(attrgetter("questionnaire.urn"))
+    state: Any = property(lambda self: Publicity.PUBLISHED if self.is_published else Publicity.DRAFT)
 
     questionnaire = models.ForeignKey(Questionnaire, on_delete=models.PROTECT, related_name="versions")
     number = models.PositiveSmallIntegerField()
@@ -108,6 +101,7 @@ class Version(models.Model):
     document = models.TextField(blank=True)
     sha256 = models.CharField(max_length=64, blank=True)
     published_at = models.DateTimeField(null=True, blank=True)
+    objects: ClassVar[models.Manager[Version]]
 
     class Meta:
         ordering = ["-number"]
@@ -116,7 +110,18 @@ class Version(models.Model):
         ]
 
     def __str__(self) -> str:
-        return f"{self.questionnaire} {self.number}"
+        said = _("Version %(n)s of %(title)s") % {"n": self.number, "title": self.questionnaire}
+        return said if self.number > 1 else str(self.questionnaire)
+
+    def get_absolute_url(self) -> str:
+        """The page of its questionnaire; of a draft, where it is written."""
+        return self.get_step_url("questionnaire" if self.is_published else "edit")
+
+    def get_step_url(self, step: str) -> str:
+        return super().get_step_url("edit" if step == "change" else step)
+
+    def move_to(self, state: str, reason: str = "") -> None:
+        """Keep nothing: its state is read from `published_at`, which it gets as it is frozen."""
 
     @property
     def is_published(self) -> bool:
@@ -181,7 +186,7 @@ class Question(models.Model):
     @property
     def limit(self) -> int:
         """How many code points its text may have."""
-        return self.max_length or (SHORT_LENGTH if self.kind == Kind.SHORT else LONG_LENGTH)
+        return self.max_length or (vocab.SHORT_LENGTH if self.kind == Kind.SHORT else vocab.LONG_LENGTH)
 
     @property
     def labels(self) -> dict[str, str]:
@@ -196,7 +201,7 @@ class Question(models.Model):
     @property
     def points(self) -> range:
         """The numbers of a scale."""
-        least, most = USUAL_SCALE
+        least, most = vocab.USUAL_SCALE
         return range(
             least if self.minimum is None else int(self.minimum),
             (most if self.maximum is None else int(self.maximum)) + 1,
@@ -214,7 +219,7 @@ class Question(models.Model):
             return ["yes", "no"]
         if self.kind == Kind.SCALE:
             return [str(one) for one in self.points]
-        return [*self.labels, OTHER] if self.has_other else list(self.labels)
+        return [*self.labels, vocab.OTHER] if self.has_other else list(self.labels)
 
 
 class ResponseQuerySet(models.QuerySet["Response"]):
@@ -306,7 +311,7 @@ class Response(Profile):
 
     def question_text(self, question: Question) -> str:
         """Return a question's words with its placeholders filled; what nobody bound stays as it is written."""
-        return fill_placeholders(self.wording.get(question.code) or question.text, self.bindings)
+        return vocab.fill_placeholders(self.wording.get(question.code) or question.text, self.bindings)
 
 
 class Answer(models.Model):
@@ -359,14 +364,14 @@ class Answer(models.Model):
     @property
     def point(self) -> tuple[Decimal, Decimal] | None:
         """Of a location: its latitude and longitude, unless it was said in words."""
-        found = POINT.fullmatch(self.text) if self.question.kind == Kind.LOCATION else None
+        found = vocab.POINT.fullmatch(self.text) if self.question.kind == Kind.LOCATION else None
         return (Decimal(found[1]), Decimal(found[2])) if found else None
 
     @property
     def answer_text(self) -> str:
         """The value in words; of a choice, its labels and what was written beside them."""
         question = self.question
-        if question.kind in CHOICES:
+        if question.kind in vocab.CHOICES:
             said = [question.labels.get(one, one) for one in self.choices if one != "other"]
             return "; ".join(said + ([self.text] if "other" in self.choices else []))
         if question.kind in WITH_OPTIONS:
@@ -393,8 +398,3 @@ class Answer(models.Model):
         point, scale = str(int(self.number or 0)), question.points
         said = _("%(point)s, from %(least)s to %(most)s") % {"point": point, "least": scale[0], "most": scale[-1]}
         return f"{labels[point]} ({said})" if point in labels else str(said)
-
-
-def fill_placeholders(text: str, bindings: Mapping[str, str]) -> str:
-    """Fill the placeholders that are bound; the rest stays as it is written, so that nobody loses it."""
-    return PLACEHOLDER.sub(lambda found: str(bindings.get(found[1], found[0])), text)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import datetime, timedelta
 
 from django.utils.text import Truncator
@@ -137,6 +137,8 @@ def can_begin_correction(actor: Actor, response: Response, owner: Owner | None, 
         return no(_("This answer is not corrected here."))
     if not questionnaire.is_open:
         return no(_("This questionnaire takes no answers now."))
+    if Response.objects.filter(corrects=response).exclude(sha256="").exists():  # the coordination undid its merge
+        return no(_("This answer was corrected already: correct the newer one."))
     return can_answer_now(questionnaire, owner, at)
 
 
@@ -180,6 +182,19 @@ def require_sound(
         changed = {before.code: before} if before else {}
         field = {Trouble.KIND: "kind", Trouble.VALUE: "options"}.get(fault.trouble)
         raise Refused(field if fault.leaf["code"] in changed else None, _explain_fault(fault, known | changed))
+
+
+def explain_needs(sections: Sequence[Section]) -> dict[Section | Question, str]:
+    """Return why each question or section that a condition needs cannot be removed; no query."""
+    known = {one.code: one for section in sections for one in section.questions.all()}
+    needed: dict[Section | Question, str] = {}
+    for part in reversed(conditions.list_parts(sections)):
+        for leaf in (one for one in conditions.leaves(part.shown_if) if one["code"] in known):
+            asked = known[leaf["code"]]
+            needed[asked] = _explain_fault(Fault(part, leaf, Trouble.MISSING), known)
+            if getattr(part, "section", None) != asked.section:
+                needed[asked.section] = needed[asked]
+    return needed
 
 
 def _explain_fault(fault: Fault, known: Mapping[str, Question]) -> str:

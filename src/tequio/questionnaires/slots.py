@@ -117,5 +117,5 @@ OUTLET = Outlet(
         today=Value(today)
     ),
     describe_questionnaire,
-    {"questionnaires:create", "questionnaires:settings", "questionnaires:edit"},
+    {"questionnaires:create", "questionnaires:settings", "questionnaires:edit", "questionnaires:reword"},
 )

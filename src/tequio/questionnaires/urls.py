@@ -17,7 +17,7 @@ _ALL = r"^(?P<jurisdiction>[-\w]+)/cuestionarios/"
 _ONE = rf"{_ALL}(?P<public_id>{PUBLIC_ID})/"
 _PART = r"(?P<kind>seccion|pregunta)/(?P<key>\d{1,18})/"
 _LANGUAGE = r"traducir/(?P<code>[-A-Za-z0-9]{2,20})/"
-_STATES = "publicar|nueva-version|cerrar|reabrir"
+_STATES = "publicar|nueva-version|cerrar|reabrir"  # the first, as it was released: `publish` answers it
 
 urlpatterns = [
     *addresses_of(QUESTIONNAIRES),
@@ -33,7 +33,8 @@ urlpatterns = [
     re_path(rf"{_ONE}ajustes/$", settings.change_settings, name="settings"),
     path("<slug:jurisdiction>/cuestionarios/reglas/", settings.change_rules, name="rules"),
     re_path(rf"{_ONE}editar/$", editing.edit, name="edit"),
-    re_path(rf"{_ONE}eliminar/$", editing.delete, name="delete"),
+    re_path(rf"{_ONE}eliminar/$", editing.PAGES.delete, name="delete"),
+    re_path(rf"{_ONE}publicar/$", editing.PAGES.publish, name="publish"),
     re_path(rf"{_ONE}vista-previa/$", blank.preview, name="preview"),
     re_path(rf"{_ONE}(?P<to>{_STATES})/$", editing.change_state, name="change_state"),
     re_path(rf"{_ONE}secciones/nueva/$", editing.section, name="add_section"),

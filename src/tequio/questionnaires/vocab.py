@@ -2,6 +2,9 @@
 
 from __future__ import annotations
 
+import re
+from collections.abc import Mapping
+
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
@@ -141,3 +144,10 @@ USUAL_SECONDS = 20
 SECONDS = {Kind.LONG: 90, Kind.EVIDENCE: 90, Kind.MATRIX: 60, Kind.RANKING: 45}
 # The key, in an option or a row, of the codes of earlier versions that the results count with it.
 JOINS = "joins"
+PLACEHOLDER = re.compile(r"\{([a-z_]+)\}")
+POINT = re.compile(r"(-?[0-9]{1,2}\.[0-9]+) (-?[0-9]{1,3}\.[0-9]+)")
+
+
+def fill_placeholders(text: str, bindings: Mapping[str, str]) -> str:
+    """Fill the placeholders that are bound; the rest stays as it is written, so that nobody loses it."""
+    return PLACEHOLDER.sub(lambda found: str(bindings.get(found[1], found[0])), text)

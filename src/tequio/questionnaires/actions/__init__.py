@@ -26,5 +26,11 @@ from tequio.questionnaires.actions.responses import (
     take_back_sheet,
 )
 from tequio.questionnaires.actions.rules import set_rules
-from tequio.questionnaires.actions.versions import delete_version, draft_version, publish_version, reword_question
+from tequio.questionnaires.actions.versions import (
+    WORKFLOW,
+    delete_version,
+    draft_version,
+    publish_version,
+    reword_question,
+)
 from tequio.questionnaires.checks import Given

@@ -132,8 +132,6 @@ def begin_correction(*, response: Response, reason: str, actor: Actor, at: datet
     response = _lock_response(response)
     require(policies.can_begin_correction(actor, response, queries.owner_of(questionnaire), at))
     begun = Response.objects.filter(corrects=response).first()
-    if begun and begun.is_submitted:  # the coordination undid its merge
-        raise Refused(None, _("This answer was corrected already: correct the newer one."))
     kept = {name: getattr(response, name) for name in ("version", "institution", "bindings", "wording", "language")}
     made = begun or Response(**kept, corrects=response, started_at=at)
     made.reason, made.saved_at = take_reason(reason), at

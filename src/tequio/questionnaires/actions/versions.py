@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+import json
+from collections.abc import Iterable, Mapping
 from datetime import datetime
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
@@ -11,15 +13,71 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import tidy
+from tequio.people.actions import Workflow
 from tequio.questionnaires import document, policies, queries
 from tequio.questionnaires.actions import _laying
+from tequio.questionnaires.actions.questionnaires import delete_questionnaire
 from tequio.questionnaires.actions.questions import lock_version
 from tequio.questionnaires.events import QuestionsChanged, VersionDeleted, VersionPublished
 from tequio.questionnaires.models import Question, Questionnaire, Version
 from tequio.questionnaires.vocab import State
-from tequio.record.actions import audit, record
+from tequio.record.actions import audit
+
+
+class VersionWorkflow(Workflow[Version]):
+    """The life of what a questionnaire asks. It goes out with its first version, and is deleted with it."""
+
+    model = Version
+    drafted, deleted, published = QuestionsChanged, VersionDeleted, VersionPublished
+
+    def can_keep(self, actor: Actor, item: Version) -> Decision:
+        return policies.can_manage_questionnaires(actor, item.questionnaire.jurisdiction_id)
+
+    def lock(self, item: Version) -> Version:
+        return lock_version(item)
+
+    def hash_words(self, item: Version) -> str:
+        return item.sha256
+
+    def describe_facts(self, item: Version) -> dict[str, Any]:
+        sections = json.loads(item.document)["sections"] if item.document else ()
+        return {"number": item.number, "questions": sum(len(one["questions"]) for one in sections)}
+
+    def check_ready(self, item: Version, at: datetime) -> None:
+        if not item.questions.exists():
+            raise Refused(None, _("It has no questions yet: add one first."))
+
+    def check_unused(self, item: Version) -> None:
+        if item.number == 1:
+            policies.check_unused(item.questionnaire, item)
+
+    def list_warnings(self, item: Version, step: str) -> Iterable[Any]:
+        if step == "delete":
+            return item.sections.all()
+        said = _(
+            "Nothing in a published version changes: whoever answers, and whoever reads, knows what was asked. "
+            "To change something, open the next version."
+        )
+        return [said]
+
+    def prepare(self, item: Version, step: str, actor: Actor, at: datetime) -> None:
+        """Freeze it, and open its questionnaire."""
+        if step == "publish":
+            item.document, item.sha256 = encode_document(document.version_document(item, queries.sections_of(item)))
+            item.published_at, item.questionnaire.state = at, State.OPEN
+            item.questionnaire.save()
+
+    def delete(self, *, item: Version, actor: Actor, at: datetime) -> None:
+        """Delete a version that was never published; the first, with its questionnaire."""
+        if item.number == 1:
+            delete_questionnaire(questionnaire=item.questionnaire, actor=actor, at=at)
+        else:
+            super().delete(item=item, actor=actor, at=at)
+
+
+WORKFLOW = VersionWorkflow()
 
 
 @transaction.atomic
@@ -40,43 +98,16 @@ def draft_version(*, questionnaire: Questionnaire, actor: Actor, at: datetime) -
 @transaction.atomic
 def delete_version(*, version: Version, actor: Actor, at: datetime) -> None:
     """Delete the next version before it is published; the one in force stays. Raises Refused for the first version."""
-    version = lock_version(version)
     require(policies.can_edit_version(actor, version))
-    questionnaire = version.questionnaire
     if version.number == 1:
         raise Refused(None, _("It is the only version: delete the questionnaire."))
-    version.delete()
-    trace = VersionDeleted(tenant=questionnaire.jurisdiction.urn, subject=questionnaire.urn, number=version.number)
-    audit(trace, actor=actor, at=at)
+    WORKFLOW.delete(item=version, actor=actor, at=at)
 
 
-@transaction.atomic
 def publish_version(*, version: Version, actor: Actor, at: datetime) -> Version:
-    """Freeze a version and open the questionnaire with it; the record cites the hash of what it asks.
-
-    Raises Refused if it asks nothing.
-    """
-    version = lock_version(version)
+    """Publish, in the workflow's transaction, the questions that another app asks. Raises Denied if they were."""
     require(policies.can_edit_version(actor, version))
-    sections = queries.sections_of(version)
-    count = sum(len(one.questions.all()) for one in sections)
-    if not count:
-        raise Refused(None, _("It has no questions yet: add one first."))
-    version.document, version.sha256 = encode_document(document.version_document(version, sections))
-    version.published_at = at
-    version.save()
-    questionnaire = version.questionnaire
-    questionnaire.state = State.OPEN
-    questionnaire.save()
-    fact = VersionPublished(
-        tenant=questionnaire.jurisdiction.urn,
-        subject=questionnaire.urn,
-        number=version.number,
-        text=version.sha256,
-        questions=count,
-    )
-    record(fact, actor=actor, at=at)
-    return version
+    return WORKFLOW.publish(item=version, actor=actor, at=at)
 
 
 @transaction.atomic
@@ -103,14 +134,14 @@ def reword_question(*, question: Question, values: Mapping[str, str], actor: Act
     for one in Question.objects.filter(version__in=filter(None, [made, draft]), code=question.code):
         own = queries.list_words(one)
         _put_words(one, own | {name: said for name, said in changed.items() if own.get(name) == seen[name]})
-    return publish_version(version=made, actor=actor, at=at)
+    return WORKFLOW.publish(item=made, actor=actor, at=at)
 
 
 def _copy_version(last: Version, actor: Actor, at: datetime) -> Version:
     asked = last.questionnaire
     made = Version.objects.create(questionnaire=asked, number=last.number + 1, languages=last.languages)
     _laying.create_sections(made, document.version_document(last, queries.sections_of(last))["sections"])
-    audit(QuestionsChanged(tenant=asked.jurisdiction.urn, subject=asked.urn, number=made.number), actor=actor, at=at)
+    audit(WORKFLOW.build_event(QuestionsChanged, made), actor=actor, at=at)
     return made
 
 

@@ -15,8 +15,8 @@ from tequio.kit.policy import Refused
 from tequio.questionnaires import checks, conditions, languages
 from tequio.questionnaires.forms.showing import Asked, Block, Guide, write_hints
 from tequio.questionnaires.languages import Said, Speaker
-from tequio.questionnaires.models import Answer, Question, Response, Section, fill_placeholders
-from tequio.questionnaires.vocab import NUMBERS, TEXTS, WITH_OPTIONS, Kind
+from tequio.questionnaires.models import Answer, Question, Response, Section
+from tequio.questionnaires.vocab import NUMBERS, TEXTS, WITH_OPTIONS, Kind, fill_placeholders
 from tequio.web.forms import RefusableForm
 
 _DAY = forms.TextInput(attrs={"placeholder": "dd/mm/aaaa", "inputmode": "numeric"})

@@ -12,8 +12,8 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import text as words
 from tequio.questionnaires import conditions, languages
-from tequio.questionnaires.models import PLACEHOLDER, Question, Section, Version
-from tequio.questionnaires.vocab import KNOWN_LANGUAGES, USUAL_LANGUAGE
+from tequio.questionnaires.models import Question, Section, Version
+from tequio.questionnaires.vocab import KNOWN_LANGUAGES, PLACEHOLDER, USUAL_LANGUAGE
 from tequio.web.forms import RefusableForm
 
 _LONGEST_LINE = 60  # characters of an original whose translation is typed in one line

@@ -21,7 +21,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.live_question_key = world.response.version.questions.first().pk
     world.paper_sheet = answering.type_sheet(world.open_survey, world, at, park="yes")
     world.survey_draft = worlds.questionnaire(world, at, title="Un borrador")
-    version = world.survey_draft.versions.get()
+    version = world.first_version_draft = world.survey_draft.versions.get()
     world.section_key = version.sections.first().pk
     world.question_key = version.questions.first().pk
     branching = worlds_kinds.draft(world, at)

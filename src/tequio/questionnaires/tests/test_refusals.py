@@ -7,6 +7,7 @@ from functools import partial
 from typing import Any
 
 import pytest
+from django.test import Client
 from django.urls import reverse
 from django.utils import translation
 
@@ -18,7 +19,7 @@ from tequio.questionnaires.tests import worlds
 from tequio.questionnaires.tests.worlds_answering import address_of, open_survey
 from tequio.questionnaires.tests.worlds_results import NEEDS, crowd, survey
 from tequio.questionnaires.tests.worlds_xlsform import workbook
-from tests.refusals import assert_barred, refused
+from tests.refusals import refused
 
 QUESTION = {"code": "age", "kind": "number", "text": "¿Qué edad tienes?"}
 SHEET = "type|name|label\ntext|wish|¿Qué falta?"
@@ -86,7 +87,11 @@ def test_a_draft_is_not_closed_or_reopened_nor_deleted_while_it_is_needed(world:
     with refused("needs these questions"):
         actions.delete_questionnaire(**by)
     address = reverse("questionnaires:delete", args=[world.jurisdiction.slug, made.public_id])
-    assert_barred(world.coordination, address, "needs these questions")
+    browser = Client()
+    browser.force_login(world.coordination.user)
+    editor = browser.get(made.versions.get().get_absolute_url()).text
+    assert (address in editor, "necesita estas preguntas" in editor) == (False, True)
+    assert "necesita estas preguntas" in browser.post(address, follow=True).text
 
 
 def test_the_rules_of_a_place_let_people_answer_and_hide_small_groups(world: Any, at: datetime) -> None:

@@ -6,6 +6,7 @@ from datetime import datetime
 from functools import partial
 from typing import Any
 
+import pytest
 from django.urls import reverse
 
 from tequio.people.tests.facts import last_fact, last_trace
@@ -190,3 +191,27 @@ def test_a_language_is_translated_piece_by_piece_and_goes_with_its_words(here: A
     assert (read_columns(version, "languages"), Section.objects.get().translations) == ([], {})
     assert actions.add_language(code="en", name="English", **by).languages == LANGUAGES
     assert languages.choose_language(Version(languages=[{"code": "es"}, {"code": "es-MX"}]), "es-mx") == "es-MX"
+
+
+@pytest.mark.slow
+def test_the_editor_offers_a_step_or_says_why_not(here: Any, at: datetime, client_of: Any) -> None:
+    version, browser = worlds_kinds.draft(here, at), client_of(here.coordination)
+    editor, keys = browser.get(version.get_absolute_url()).text, [here.jurisdiction.slug, version.public_id]
+    barred = []
+    for kind, parts in (("seccion", version.sections), ("pregunta", version.questions)):
+        for part in parts.all():
+            for step, why in (("remove", "Cambia primero"), ("condition", "ninguna pregunta")):
+                url = reverse(f"questionnaires:{step}", args=[*keys, kind, part.pk])
+                assert (url in editor) != (why in browser.get(url).text), url
+                barred += [] if url in editor else [(step, kind)]
+
+    assert len(set(barred)) == 4
+    assert "No se puede quitar. La condición de" in editor
+
+
+def test_a_new_title_does_not_change_who_is_asked(here: Any, at: datetime, client_of: Any) -> None:
+    asked = worlds.questionnaire(here, at, audience="asked")
+
+    client_of(here.coordination).post(asked.versions.get().get_absolute_url(), {"title": "Otro"})
+
+    assert read_columns(asked, "title audience") == ("Otro", "asked")

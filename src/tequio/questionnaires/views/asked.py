@@ -31,6 +31,13 @@ def version_to_edit(request: Request, public_id: str) -> Version:
     )
 
 
+def newest_version(request: Request, public_id: str) -> Version:
+    """Return the last version of a questionnaire, published or not; 404 for whom that does not exist."""
+    visible = queries.questionnaires_of(request.jurisdiction, request.actor).filter(public_id=public_id)
+    versions = Version.objects.filter(questionnaire__in=visible).select_related("questionnaire__jurisdiction")
+    return get_object_or_404(versions.order_by("-number")[:1])
+
+
 def section_of(version: Version, key: int) -> Section:
     """Return a section of a version."""
     return get_object_or_404(Section, pk=key, version=version)

@@ -17,19 +17,35 @@ from django.views.decorators.http import require_POST
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.people.queries import Request
-from tequio.questionnaires import actions, languages, policies, queries
+from tequio.questionnaires import actions, conditions, languages, policies, queries
 from tequio.questionnaires.forms import PlaceForm, QuestionForm, QuestionnaireForm, RewordingForm, SectionForm
 from tequio.questionnaires.forms.saying import quote_questions
 from tequio.questionnaires.lists import QUESTIONNAIRES
 from tequio.questionnaires.models import Question, Questionnaire, Section, Version
-from tequio.questionnaires.policies import check_unused, require_sound
-from tequio.questionnaires.views.asked import question_of, questionnaire_to_edit, section_of, version_to_edit
+from tequio.questionnaires.policies import require_sound
+from tequio.questionnaires.views.asked import (
+    newest_version,
+    question_of,
+    questionnaire_to_edit,
+    section_of,
+    version_to_edit,
+)
+from tequio.questionnaires.vocab import MOST_LANGUAGES, Audience, State
 from tequio.web.forms import posted, read_obstacle, showing_refusals
 from tequio.web.page import page
-from tequio.web.views.forms import answer_form, ask_to_delete
+from tequio.web.views.forms import answer_form
+from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 _TRANSLATED = gettext_lazy("This question is translated: see that its translations still say the same.")
+
+
+def _find_list(request: Request, public_id: str) -> str:
+    found = questionnaire_to_edit(request, public_id)
+    return QUESTIONNAIRES.link(request).url if found.state == State.DRAFT else link_editor(found).url
+
+
+PAGES = WorkflowPages(actions.WORKFLOW, newest_version, _find_list)
 
 
 @login_required
@@ -56,6 +72,8 @@ def edit(request: Request, public_id: str) -> HttpResponse:
     found = questionnaire_to_edit(request, public_id)
     names = ("title", "purpose", "audience", "is_public")
     form = QuestionnaireForm(posted(request), initial={name: getattr(found, name) for name in names})
+    if found.audience == Audience.ASKED:  # what asks with it says who answers
+        del form.fields["audience"]
     if queries.is_begun(found):
         form.fields["is_public"].disabled = True
         form.fields["is_public"].help_text = _(
@@ -73,25 +91,9 @@ def edit(request: Request, public_id: str) -> HttpResponse:
         questionnaire=found,
         form=form,
         version=version,
-        **(_describe_draft(version) if version else {}),
+        **(_describe_draft(request, version) if version else {}),
         **_describe_published(found),
     )
-
-
-@login_required
-def delete(request: Request, public_id: str) -> HttpResponse:
-    """Delete what was never published, after asking: the next version, or a questionnaire that has no other."""
-    found = questionnaire_to_edit(request, public_id)
-    version, back = queries.version_in_draft(found), link_editor(found)
-    goes = [one.title for one in version.sections.order_by("order", "pk")] if version else []
-    if version and version.number > 1:
-        name = _("Version %(n)s of %(title)s") % {"n": version.number, "title": found.title}
-        save = partial(actions.delete_version, version=version)
-        return ask_to_delete(request, save, name=name, goes=goes, back=back, then=back.url)
-    require(policies.can_delete_questionnaire(request.actor, found))
-    save, then = partial(actions.delete_questionnaire, questionnaire=found), QUESTIONNAIRES.link(request).url
-    obstacle = read_obstacle(request, lambda: check_unused(found, version))
-    return ask_to_delete(request, save, name=found, goes=goes, back=back, then=then, obstacle=obstacle)
 
 
 @login_required
@@ -174,14 +176,11 @@ def move(request: Request, public_id: str, kind: str, key: int) -> HttpResponse:
 @require_POST
 @login_required
 def change_state(request: Request, public_id: str, to: str) -> HttpResponse:
-    """Publish the version in draft, open the next one, close the questionnaire or open it again."""
+    """Open the next version, close the questionnaire or open it again."""
     found = questionnaire_to_edit(request, public_id)
     by: dict[str, Any] = {"actor": request.actor, "at": clock.now()}
     with showing_refusals(request):
-        if to == "publicar":
-            actions.publish_version(version=version_to_edit(request, public_id), **by)
-            messages.success(request, _("Published: nothing in this version changes from now on."))
-        elif to == "nueva-version":
+        if to == "nueva-version":
             actions.draft_version(questionnaire=found, **by)
         elif to == "cerrar":
             actions.close_questionnaire(questionnaire=found, **by)
@@ -197,15 +196,22 @@ def _describe_published(questionnaire: Questionnaire) -> dict[str, Any]:
     return {"versions": versions, "live": queries.questions_of(last) if last and questionnaire.is_open else []}
 
 
-def _describe_draft(version: Version) -> dict[str, Any]:
-    """Return its sections and questions, each with its condition in words, and what each later language lacks."""
-    sections = queries.sections_of(version)
-    say = quote_questions(sections).describe
+def _describe_draft(request: Request, version: Version) -> dict[str, Any]:
+    """Return its sections and questions, the steps that it can take, and what each later language lacks."""
+    sections, buttons = queries.sections_of(version), PAGES.offer(request, version)
+    say, needed = quote_questions(sections).describe, policies.explain_needs(sections)
+    buttons.urls.pop("change", None)  # this is that page
+    parts = conditions.list_parts(sections)
+    first = next((place for place, one in enumerate(parts) if isinstance(one, Question)), len(parts))
     return {
         "sections": [
-            (part, say(part.shown_if), [(one, say(one.shown_if)) for one in part.questions.all()]) for part in sections
+            (part, say(part.shown_if), needed.get(part), asked)
+            for part in sections
+            for asked in [[(one, say(one.shown_if), needed.get(one)) for one in part.questions.all()]]
         ],
-        "has_questions": any(part.questions.all() for part in sections),
+        "opening": parts[: first + 1],  # no answer comes before these
+        "buttons": buttons,
+        "most_languages": MOST_LANGUAGES,
         "later_languages": [
             (one, languages.count_lacking(version, sections, one["code"])) for one in version.languages[1:]
         ],

@@ -20,10 +20,10 @@ from tequio.kit.policy import Decision, Denied, Refused
 from tequio.people.queries import Request
 from tequio.questionnaires import actions, languages, policies, queries
 from tequio.questionnaires.forms import PageForm, ask_about
-from tequio.questionnaires.models import Response, fill_placeholders
+from tequio.questionnaires.models import Response
 from tequio.questionnaires.views import guards
 from tequio.questionnaires.views.paging import WHOLE, Pages, tell_values
-from tequio.questionnaires.vocab import ABOUT, NAME_FIELD
+from tequio.questionnaires.vocab import ABOUT, NAME_FIELD, fill_placeholders
 from tequio.web import rate
 from tequio.web.page import page
 from tequio.web.views.forms import keep_for_later

@@ -126,7 +126,7 @@ class FormatFilled(Fact):
     name = "tracking.format-filled"
     topic = Topic.PROGRESS
     sentence = _("%(actor)s filled the indicator format of the axis.")
-    shown = (
+    shown: ClassVar[tuple[Shown, ...]] = (
         Shown(
             "filled-formats",
             key={"urn": "filled"},

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
 from datetime import date
-from typing import Any
+from types import MappingProxyType
+from typing import Any, ClassVar
 
 from django.db import models
 from django.db.models import F, Q
@@ -12,7 +14,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence.models import Piece
 from tequio.kit import ids
-from tequio.people.models import Institution, Office
+from tequio.people.models import Institution, Jurisdiction, Office, Publishable
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.questionnaires.models import Questionnaire, Response, Version
 from tequio.record import queries as record
@@ -20,10 +22,14 @@ from tequio.tracking.formats.vocab import FormatState, LengthUnit
 from tequio.tracking.models import Period
 
 
-class IndicatorFormat(models.Model):
+class IndicatorFormat(Publishable):
     """The format of a plan: a questionnaire whose sections are indicators under their category."""
 
-    public_id = models.CharField(max_length=10, unique=True, default=ids.public_id, editable=False)
+    PUBLISHED = FormatState.PROPOSED
+    revision: Any = 0  # its questions have numbered versions instead
+    reason: Any = ""
+    proposal: Mapping[str, Any] = MappingProxyType({})  # what its fact says, while it is being proposed
+
     plan = models.ForeignKey(ActionPlan, on_delete=models.PROTECT, related_name="formats")
     questionnaire = models.OneToOneField(Questionnaire, on_delete=models.PROTECT, related_name="+")
     # What was approved, and the SHA-256 of the words in which each axis is asked.
@@ -33,6 +39,8 @@ class IndicatorFormat(models.Model):
     # The session that approved it, in words, until sessions are kept here.
     approved_in = models.CharField(_("session that approved it"), max_length=200, blank=True)
     approved_at = models.DateTimeField(null=True, blank=True)
+
+    objects: ClassVar[models.Manager[IndicatorFormat]]
 
     class Meta:
         ordering = ["-pk"]
@@ -45,14 +53,29 @@ class IndicatorFormat(models.Model):
         plan = self.plan
         return reverse("tracking:format", args=[plan.jurisdiction.slug, plan.public_id, plan.slug, self.public_id])
 
+    def get_step_url(self, step: str) -> str:
+        return self.get_absolute_url() + {"publish": "proponer/", "delete": "eliminar/"}[step]
+
     @property
-    def urn(self) -> str:
-        return record.urn("indicator-format", self.public_id)
+    def jurisdiction(self) -> Jurisdiction:  # type: ignore[override]
+        return self.plan.jurisdiction
+
+    @property
+    def urn_kind(self) -> str:
+        return "indicator-format"
+
+    @property
+    def envelope(self) -> dict[str, Any]:
+        return {"tenant": self.jurisdiction.urn, "subject": self.plan.urn, "format": self.urn}
+
+    @property
+    def stands(self) -> bool:
+        return self.state != FormatState.DRAFT
 
     @property
     def is_public(self) -> bool:
         """Whether everybody may see it: it was proposed, and its plan is public."""
-        return self.state != FormatState.DRAFT and self.plan.is_published
+        return self.stands and self.plan.is_published
 
     @property
     def is_approved(self) -> bool:

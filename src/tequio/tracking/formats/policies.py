@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence.policies import can_take_again, can_take_back, can_take_review_back
 from tequio.kit.actor import Actor
+from tequio.kit.articles import fill_sentence
 from tequio.kit.clock import now
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Jurisdiction
@@ -38,6 +41,17 @@ def can_delete_format(actor: Actor, format: IndicatorFormat) -> Decision:
     if format.state != FormatState.DRAFT:
         return no(_("It cannot be deleted: it was shown to the members, and it is in the public record."))
     return questionnaires.can_delete_questionnaire(actor, format.questionnaire)
+
+
+def find_wording_obstacle(format: IndicatorFormat, findings: Sequence[queries.ForeignName]) -> str:
+    """Return why a format can be neither proposed nor approved now, given its `findings_of`; or nothing."""
+    if not format.plan.is_published:
+        return str(_("Publish its plan first: nobody sees it before."))
+    for one in findings:
+        where = one.axis or _("what every axis is asked")
+        wrong = _("A question of “%(where)s” names %(name)s. Write {institution} instead: each axis fills its own.")
+        return fill_sentence(wrong, {"where": where, "name": one.name})
+    return ""
 
 
 def can_view_format(actor: Actor, format: IndicatorFormat) -> Decision:

@@ -16,7 +16,7 @@ urlpatterns: list[URLPattern] = [
     route_page("planes", formats.create, "create_format", "formatos/nuevo/"),
     route_page("planes", formats.adopt, "adopt_formats", "formatos/de-documentos/"),
     route_page("planes", formats.format, "format", _FORMAT),
-    route_page("planes", formats.delete, "delete_format", f"{_FORMAT}eliminar/"),
+    route_page("planes", formats.PAGES.delete, "delete_format", f"{_FORMAT}eliminar/"),
     route_page("planes", formats.word, "word_format", rf"{_FORMAT}eje/(?P<axis_id>{PUBLIC_ID})/"),
     route_page("planes", formats.propose, "propose_format", f"{_FORMAT}proponer/"),
     route_page("planes", formats.observations, "observations", f"{_FORMAT}observaciones/"),

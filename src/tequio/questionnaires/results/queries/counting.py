@@ -19,9 +19,9 @@ from django.db.models import Case, Count, F, Q, QuerySet, TextField, Value, When
 from django.db.models.functions import Cast
 
 from tequio.people.queries import count_heard
-from tequio.questionnaires.models import POINT, Answer, Question, Questionnaire, Response, Version
+from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Version
 from tequio.questionnaires.results.vocab import ANSWERED, AT_ONCE, IN_WORDS, MOST_CELLS, REST, SUM
-from tequio.questionnaires.vocab import CHOICES, DATES, MOST_DECIMALS, NUMBERS, Channel, Kind
+from tequio.questionnaires.vocab import CHOICES, DATES, MOST_DECIMALS, NUMBERS, POINT, Channel, Kind
 
 Counts = dict[str, Any]
 OPEN_ENDED = frozenset({*NUMBERS, *DATES, Kind.LOCATION})

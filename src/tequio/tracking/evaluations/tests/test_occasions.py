@@ -25,7 +25,6 @@ from tequio.tracking.evaluations.models import EvaluationRules
 from tequio.tracking.tests import worlds
 from tequio.tracking.tests.checks import read_api
 from tequio.tracking.tests.worlds_under_way import TODAY
-from tests.refusals import assert_barred
 
 
 @pytest.fixture

@@ -11,10 +11,10 @@ from tequio.tracking.formats.actions.filled import (
     withdraw_proof,
 )
 from tequio.tracking.formats.actions.formats import (
+    FORMAT_WORKFLOW,
     adopt_formats,
     approve_format,
     ask_format,
-    delete_format,
     open_format,
     propose_format,
     word_questions,

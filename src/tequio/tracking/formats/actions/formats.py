@@ -18,7 +18,8 @@ from tequio.kit.articles import fill_sentence
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.days import write_day
 from tequio.kit.locking import lock_row
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
+from tequio.people.actions import Workflow
 from tequio.people.models import Institution
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.questionnaires import actions as questionnaires
@@ -42,12 +43,73 @@ INFORMATION: dict[str, Any] = {
 }
 
 
+class FormatWorkflow(Workflow[IndicatorFormat]):
+    """The life of a format up to its approval: it is published by being proposed."""
+
+    model = IndicatorFormat
+    drafted, deleted, published = FormatDrafted, FormatDeleted, FormatProposed
+
+    def can_keep(self, actor: Actor, item: IndicatorFormat) -> Decision:
+        return policies.can_manage_formats(actor, item.plan.jurisdiction_id)
+
+    def can_delete(self, actor: Actor, item: IndicatorFormat) -> Decision:
+        return policies.can_delete_format(actor, item)
+
+    def lock(self, item: IndicatorFormat) -> IndicatorFormat:
+        related = ("plan__jurisdiction", "questionnaire__jurisdiction", "version")
+        return lock_row(IndicatorFormat.objects.select_related(*related), item.pk)
+
+    def is_out(self, item: IndicatorFormat) -> bool:
+        return item.stands
+
+    def check_ready(self, item: IndicatorFormat, at: datetime) -> None:
+        if obstacle := policies.find_wording_obstacle(item, queries.findings_of(item)):
+            raise Refused(None, obstacle)
+
+    def list_warnings(self, item: IndicatorFormat, step: str) -> Iterable[Any]:
+        version = queries.visible_version(item) if step == "delete" else None
+        return version.sections.all() if version else ()
+
+    def check_unused(self, item: IndicatorFormat) -> None:
+        """Spare the query: nothing rests on a format before it is proposed."""
+
+    def fill(self, item: IndicatorFormat, values: Mapping[str, Any], at: datetime) -> None:
+        item.proposal = values
+
+    def describe_facts(self, item: IndicatorFormat) -> dict[str, Any]:
+        return dict(item.proposal)
+
+    def prepare(self, item: IndicatorFormat, step: str, actor: Actor, at: datetime) -> None:
+        """Freeze its questions, and open it to observations."""
+        if step != "publish":
+            return
+        if not item.proposal:
+            raise Refused(None, _("Propose it to the members first."))
+        item.proposal = {**item.proposal, "text": _freeze_questions(item, actor=actor, at=at).sha256}
+        about: dict[str, Any] = {"thing": item.urn, "subject": item.plan.urn, "jurisdiction": item.jurisdiction}
+        contributions.open_thread(**about, deadline=item.proposal["closes_on"], actor=actor, at=at)
+
+    def publish_again(self, *, item: IndicatorFormat, values: Mapping[str, Any], actor: Actor, at: datetime) -> None:
+        """Propose once more a locked format, with other days or other questions."""
+        self.fill(item, values, at)
+        self._release(item, "publish", actor, at)
+
+    @transaction.atomic
+    def delete(self, *, item: IndicatorFormat, actor: Actor, at: datetime) -> None:
+        """Delete a format that nobody was shown, with its questions and the words of each axis."""
+        super().delete(item=item, actor=actor, at=at)
+        questionnaires.delete_questionnaire(questionnaire=item.questionnaire, actor=actor, at=at)
+
+
+FORMAT_WORKFLOW = FormatWorkflow()
+
+
 @transaction.atomic
 def open_format(*, plan: ActionPlan, title: str = "", actor: Actor, at: datetime) -> IndicatorFormat:
     """Open the draft of a plan's indicator format with the six categories and eight indicators that come with it."""
     require(policies.can_manage_formats(actor, plan.jurisdiction))
     made = _create_format(plan, queries.standard_format(), title, actor=actor, at=at)
-    audit(FormatDrafted(**_event_fields(made)), actor=actor, at=at)
+    audit(FormatDrafted(**made.envelope), actor=actor, at=at)
     return made
 
 
@@ -81,7 +143,7 @@ def adopt_formats(
             wrong = _("This names %(name)s, which is not the institution of this axis. Write {institution} instead.")
             raise Refused(one.key, fill_sentence(wrong, {"name": names[0] if names else one.foreign}))
         AxisWording.objects.create(format=made, commitment=one.axis, code=one.code, text=text)
-    audit(FormatDrafted(**_event_fields(made), after={"wordings": len(brought)}), actor=actor, at=at)
+    audit(FormatDrafted(**made.envelope, after={"wordings": len(brought)}), actor=actor, at=at)
     return made
 
 
@@ -93,7 +155,7 @@ def word_questions(
 
     Raises Refused beside a question that names an institution which is not the axis' own.
     """
-    format = _lock_format(format)
+    format = FORMAT_WORKFLOW.lock(format)
     require(policies.can_word_format(actor, format))
     if commitment.plan_id != format.plan_id:
         raise Refused(None, _("Choose an axis of the same plan."))
@@ -109,18 +171,7 @@ def word_questions(
             kept.delete()
         elif not kept.update(text=text):
             AxisWording.objects.create(format=format, commitment=commitment, code=code, text=text)
-    audit(FormatDrafted(**_event_fields(format), after={"axis": commitment.urn}), actor=actor, at=at)
-
-
-@transaction.atomic
-def delete_format(*, format: IndicatorFormat, actor: Actor, at: datetime) -> None:
-    """Delete a format that nobody was shown, with its questions and the words of each axis."""
-    format = _lock_format(format)
-    require(policies.can_delete_format(actor, format))
-    trace = FormatDeleted(**_event_fields(format), before={"title": str(format)})
-    format.delete()
-    questionnaires.delete_questionnaire(questionnaire=format.questionnaire, actor=actor, at=at)
-    audit(trace, actor=actor, at=at)
+    audit(FormatDrafted(**format.envelope, after={"axis": commitment.urn}), actor=actor, at=at)
 
 
 @transaction.atomic
@@ -140,39 +191,26 @@ def propose_format(
     """Send a format to the members, who observe it until a day.
 
     The day counts as it is given, whatever length was stated beside it; what comes later is kept and marked late.
+    The same proposal once more changes nothing.
     Raises Refused where a question names an institution that is not its axis' own.
     """
-    format = _lock_format(format)
+    format = FORMAT_WORKFLOW.lock(format)
     require(policies.can_word_format(actor, format))
-    if not format.plan.is_published:
-        raise Refused(None, _("Publish its plan first: nobody sees it before."))
     if closes_on < opens_on:
         raise Refused("closes_on", _("It cannot close before it opens."))
-    _check_names(format)
-    version = _freeze_questions(format, actor=actor, at=at)
-    format.state = FormatState.PROPOSED
-    format.save()
-    place = format.plan.jurisdiction
-    contributions.open_thread(
-        thing=format.urn, subject=format.plan.urn, jurisdiction=place, deadline=closes_on, actor=actor, at=at
-    )
-    window = ObservationWindow.objects.create(
-        format=format,
-        opens_on=opens_on,
-        closes_on=closes_on,
-        stated=words.tidy(stated),
-        length=length,
-        unit=unit if length else "",
-        target_session=words.tidy(target_session),
-        office=officer(actor).office,
-        at=at,
-    )
-    members = list(invited)
-    window.invited.set(members)
-    fact = FormatProposed(
-        **_event_fields(format), text=version.sha256, opens_on=opens_on, closes_on=closes_on, members=len(members)
-    )
-    record(fact, actor=actor, at=at)
+    told = {"opens_on": opens_on, "closes_on": closes_on, "length": length, "unit": unit if length else ""}
+    told |= {"stated": words.tidy(stated), "target_session": words.tidy(target_session)}
+    members, last = set(invited), queries.window_of(format) if format.stands else None
+    is_same = last and all(getattr(last, name) == told[name] for name in told) and set(last.invited.all()) == members
+    if last and is_same and asked.version_in_draft(format.questionnaire) is None:
+        return last
+    window = ObservationWindow.objects.create(format=format, **told, office=officer(actor).office, at=at)
+    window.invited.add(*members)
+    values = {"opens_on": opens_on, "closes_on": closes_on, "members": len(members)}
+    if format.stands:
+        FORMAT_WORKFLOW.publish_again(item=format, values=values, actor=actor, at=at)
+    else:
+        window.format = FORMAT_WORKFLOW.publish(item=format, values=values, actor=actor, at=at)
     return window
 
 
@@ -185,7 +223,7 @@ def approve_format(*, format: IndicatorFormat, session: str, actor: Actor, at: d
     thread = said.thread_about(format.urn, Purpose.REVIEW)
     if thread is not None and thread.is_open:
         contributions.close_thread(thread=thread, actor=actor, at=at)
-    format = _lock_format(format)
+    format = FORMAT_WORKFLOW.lock(format)
     require(policies.can_word_format(actor, format))
     window = queries.window_of(format)
     if format.state != FormatState.PROPOSED or window is None:
@@ -196,13 +234,13 @@ def approve_format(*, format: IndicatorFormat, session: str, actor: Actor, at: d
         )
     if not words.tidy(session):
         raise Refused("session", _("Name the session that approved it."))
-    _check_names(format)
+    FORMAT_WORKFLOW.check_ready(format, at)
     format.version = _freeze_questions(format, actor=actor, at=at)
     format.wording_sha256 = encode_document(queries.list_wordings(format.wordings.select_related("commitment")))[1]
     format.state, format.approved_in, format.approved_at = FormatState.APPROVED, words.tidy(session), at
     format.save()
     fact = FormatApproved(
-        **_event_fields(format),
+        **format.envelope,
         text=format.version.sha256,
         wording=format.wording_sha256,
         session=hash_text(format.approved_in),
@@ -226,7 +264,7 @@ def ask_format(
 
     Raises Refused if an axis has no institution, or was asked for the same period already.
     """
-    format = _lock_format(format)
+    format = FORMAT_WORKFLOW.lock(format)
     require(policies.can_manage_formats(actor, format.plan.jurisdiction))
     version = format.version
     if version is None:
@@ -257,7 +295,7 @@ def ask_format(
         made.append(one)
     if not made:
         raise Refused("axes", _("Choose at least one axis."))
-    fact = FormatAsked(**_event_fields(format), axes=len(made), due_on=due_on, period=period.urn if period else None)
+    fact = FormatAsked(**format.envelope, axes=len(made), due_on=due_on, period=period.urn if period else None)
     record(fact, actor=actor, at=at)
     return made
 
@@ -276,11 +314,6 @@ def _create_format(
     return IndicatorFormat.objects.create(plan=plan, questionnaire=questionnaire)
 
 
-def _lock_format(format: IndicatorFormat) -> IndicatorFormat:
-    related = IndicatorFormat.objects.select_related("plan__jurisdiction", "questionnaire__jurisdiction", "version")
-    return lock_row(related, format.pk)
-
-
 def _freeze_questions(format: IndicatorFormat, *, actor: Actor, at: datetime) -> Version:
     """Publish what is being written of its questions, or return what was published last."""
     draft = asked.version_in_draft(format.questionnaire)
@@ -290,14 +323,3 @@ def _freeze_questions(format: IndicatorFormat, *, actor: Actor, at: datetime) ->
     if version is None:
         raise Refused(None, _("It has no questions yet: add one first."))
     return version
-
-
-def _check_names(format: IndicatorFormat) -> None:
-    for one in queries.findings_of(format):
-        where = one.axis or _("what every axis is asked")
-        wrong = _("A question of “%(where)s” names %(name)s. Write {institution} instead: each axis fills its own.")
-        raise Refused(None, fill_sentence(wrong, {"where": where, "name": one.name}))
-
-
-def _event_fields(format: IndicatorFormat) -> dict[str, Any]:
-    return {"tenant": format.plan.jurisdiction.urn, "subject": format.plan.urn, "format": format.urn}

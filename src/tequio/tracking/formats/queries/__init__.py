@@ -3,6 +3,7 @@
 from tequio.tracking.formats.queries.brought import INFORMATION, Brought, brought_questions, standard_format
 from tequio.tracking.formats.queries.duties import format_duties
 from tequio.tracking.formats.queries.formats import (
+    ForeignName,
     axes_of,
     bindings_of,
     blank_rows,

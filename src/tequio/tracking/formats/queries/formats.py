@@ -27,8 +27,8 @@ from tequio.plans.models import ActionPlan, Commitment, Party
 from tequio.plans.vocab import Section as Lists
 from tequio.plans.vocab import State
 from tequio.questionnaires import queries as questionnaires
-from tequio.questionnaires.models import Answer, Question, Section, Version, fill_placeholders
-from tequio.questionnaires.vocab import ResponseState
+from tequio.questionnaires.models import Answer, Question, Section, Version
+from tequio.questionnaires.vocab import ResponseState, fill_placeholders
 from tequio.record.queries import Resolved
 from tequio.tracking.formats.models import AxisWording, FilledFormat, FormatEvidence, IndicatorFormat
 from tequio.tracking.formats.vocab import FormatState

@@ -5,7 +5,10 @@ from __future__ import annotations
 from datetime import date
 from functools import partial
 
+import pytest
+
 from tequio.contributions.tests import worlds as talk
+from tequio.kit import clock
 from tequio.people.tests.rows import DAY, assert_has, put
 from tequio.tracking.formats import actions, exports, policies, queries
 from tequio.tracking.formats.forms import AskForm, ProposalForm
@@ -52,8 +55,8 @@ def test_a_draft_is_worded_axis_by_axis_and_deleted_with_its_questions(story):
     assert [(one.axis, one.name) for one in queries.findings_of(draft)] == [(story.sheet, story.culture.name)]
     assert list(queries.resolve_formats([draft.urn, story.format.urn])) == [story.format.urn]
     with denied("cannot be deleted: it was shown to the members"):
-        actions.delete_format(format=story.format, **story.by)
-    actions.delete_format(format=draft, **story.by)
+        actions.FORMAT_WORKFLOW.delete(item=story.format, **story.by)
+    actions.FORMAT_WORKFLOW.delete(item=draft, **story.by)
     assert last_trace(story.plan, "format-deleted")["format"] == draft.urn
     assert not type(draft.questionnaire).objects.filter(title="Semestral")
     assert AxisWording.objects.get().text == "Viejo"
@@ -215,3 +218,39 @@ def test_forms_and_files_offer_only_what_is_of_the_plan_and_its_place(story, at)
     assert not list(exports.INDICATORS.read(story.abroad.jurisdiction, at))
     assert exports.print_format({"format_id": story.plan.public_id}) is None
     assert queries.foreign_names(story.culture.name, story.participation, [story.culture]) == []
+
+
+def test_the_same_proposal_twice_is_one_and_other_days_are_another(story):
+    draft = actions.open_format(plan=story.plan, **story.by)
+    with refused("Propose it to the members first"):
+        actions.FORMAT_WORKFLOW.publish(item=draft, **story.by)
+    propose = partial(actions.propose_format, format=draft, opens_on=TODAY, invited=[story.culture], **story.by)
+
+    assert propose(closes_on=TODAY) == propose(closes_on=TODAY) != propose(closes_on=TODAY + DAY)
+
+    assert_has(last_fact(story.plan, "format-proposed"), closes_on="2023-06-13", members=1)
+    assert actions.FORMAT_WORKFLOW.publish(item=story.format, **story.by).is_approved
+
+
+@pytest.mark.slow
+def test_its_pages_say_why_a_step_cannot_be_taken_in_place_of_its_link(story, at, client_of):
+    draft, browser = actions.open_format(plan=story.plan, **story.by), client_of(story.coordination)
+
+    def read(more="", on=at):
+        with clock.frozen(on):
+            page = browser.get(draft.get_absolute_url() + more).text
+        return [step for step in ("proponer/", "aprobar/", "pedir/") if draft.get_absolute_url() + step in page], page
+
+    named = AxisWording.objects.create(format=draft, commitment=story.sheet, code="a", text=story.culture.name)
+    assert (read()[0], "Todavía no se puede proponer." in read()[1]) == ([], True)
+    named.delete()
+    assert read()[0] == ["proponer/"]
+    actions.propose_format(format=draft, opens_on=TODAY, closes_on=TODAY, **story.by)
+    for more in ("", "observaciones/"):
+        offered, page = read(more)
+        assert (offered, "Todavía no se puede aprobar." in page) == (["proponer/"], True)
+        assert read(more, at + DAY)[0] == ["proponer/", "aprobar/"]
+    actions.approve_format(format=draft, session="Cuarta", actor=story.coordination, at=at + DAY)
+    assert read()[0] == ["pedir/"]
+    story.plan.commitments.update(state="withdrawn")
+    assert (read()[0], "No hay ningún eje" in read()[1]) == ([], True)

@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -35,8 +34,7 @@ from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import hand_over_records
 from tequio.web.forms import posted, question_long_period
 from tequio.web.page import page
-from tequio.web.views.forms import ask_to_delete
-from tequio.web.ways import Link
+from tequio.web.views.workflow import WorkflowPages
 
 
 def formats(request: Request, public_id: str, slug: str) -> HttpResponse:
@@ -96,41 +94,31 @@ def format(request: Request, public_id: str, slug: str, format_id: str) -> HttpR
         axis=axis,
         body=body,
         rows=queries.blank_rows(version, wording, queries.bindings_of(body)) if version else [],
-        findings=queries.findings_of(found) if not found.is_approved else [],
-        window=queries.window_of(found),
         approval=find_approval(found.urn) if found.is_public else None,
-        **_ask_permissions(request, found),
+        **_offer_steps(request, found),
         mark=record.about(found.plan.urn),
     )
 
 
-def _ask_permissions(request: Request, found: Any) -> dict[str, Any]:
+def _offer_steps(request: Request, found: IndicatorFormat) -> dict[str, Any]:
+    """Return who may do what with a format, and why it cannot be proposed or approved now."""
+    window, may_word = queries.window_of(found), policies.can_word_format(request.actor, found)
+    findings = queries.findings_of(found) if not found.is_approved else []
+    obstacle = policies.find_wording_obstacle(found, findings) if may_word else ""
     return {
+        "window": window,
+        "findings": findings,
         "may_manage": policies.can_manage_formats(request.actor, request.jurisdiction),
-        "may_delete": policies.can_delete_format(request.actor, found),
-        "may_word": policies.can_word_format(request.actor, found),
+        "may_delete": actions.FORMAT_WORKFLOW.can_delete(request.actor, found),
+        "may_word": may_word,
+        "obstacle": obstacle,
+        "unripe": obstacle or (_find_approval_obstacle(request, found, window) if may_word else ""),
     }
 
 
 def _find_shown_axis(request: Request, axes: Sequence[Commitment]) -> Commitment | None:
     """Return the axis that was asked for, or else the first."""
     return next((one for one in axes if one.public_id == request.GET.get("eje")), axes[0] if axes else None)
-
-
-@login_required
-def delete(request: Request, public_id: str, slug: str, format_id: str) -> HttpResponse:
-    """Delete a format that nobody was shown, after asking."""
-    found = format_of(request, public_id, format_id)
-    require(policies.can_delete_format(request.actor, found))
-    version = queries.visible_version(found)
-    return ask_to_delete(
-        request,
-        partial(actions.delete_format, format=found),
-        name=found,
-        goes=[one.title for one in questionnaires.sections_of(version)] if version else [],
-        back=Link(found, found.get_absolute_url()),
-        then=reverse("tracking:formats", args=[request.jurisdiction.slug, public_id, slug]),
-    )
 
 
 @login_required
@@ -165,7 +153,7 @@ def propose(request: Request, public_id: str, slug: str, format_id: str) -> Http
             actions.propose_format(format=found, **form.cleaned_data, actor=request.actor, at=clock.now())
             return redirect(found.get_absolute_url() + "observaciones/")
     said: dict[str, Any] = {"title": _("Propose it to the members"), "send": _("Propose")}
-    said["obstacle"] = "" if found.plan.is_published else _("Publish its plan first: nobody sees it before.")
+    said["obstacle"] = policies.find_wording_obstacle(found, ())
     return page(request, "tracking/format_change.html", format=found, form=form, kind="propose", **said)
 
 
@@ -178,12 +166,14 @@ def observations(request: Request, public_id: str, slug: str, format_id: str) ->
         require(may_observe)
         if submit_observation(request, found, form):
             return redirect(request.path)
-    window, rows = queries.window_of(found), queries.observations_of(found)
+    rows, may_word = queries.observations_of(found), policies.can_word_format(request.actor, found)
+    steps = _offer_steps(request, found) if may_word else {"window": queries.window_of(found)}
+    window = steps["window"]
     return page(
         request,
         "tracking/format_observations.html",
         format=found,
-        window=window,
+        **steps,
         earlier=found.windows.exclude(pk=window.pk) if window else [],
         deadline=queries.deadline_of(window) if window else None,
         is_over=bool(window and window.is_over(on=request.jurisdiction.day_of(clock.now()))),
@@ -191,7 +181,6 @@ def observations(request: Request, public_id: str, slug: str, format_id: str) ->
         silent=queries.silent_members(window, rows) if window else [],
         form=form,
         may_observe=may_observe,
-        may_manage=policies.can_word_format(request.actor, found),
         mark=record.about(found.plan.urn),
     )
 
@@ -235,10 +224,8 @@ def approve(request: Request, public_id: str, slug: str, format_id: str) -> Http
         with form.showing_refusals():
             actions.approve_format(format=found, **form.cleaned_data, actor=request.actor, at=clock.now())
             return redirect(found)
-    said: dict[str, Any] = {
-        "title": _("Record its approval"),
-        "obstacle": _find_approval_obstacle(request, found, window),
-    }
+    said: dict[str, Any] = {"title": _("Record its approval")}
+    said["obstacle"] = policies.find_wording_obstacle(found, ()) or _find_approval_obstacle(request, found, window)
     return page(request, "tracking/format_change.html", format=found, form=form, kind="approve", **said)
 
 
@@ -269,5 +256,16 @@ def ask(request: Request, public_id: str, slug: str, format_id: str) -> HttpResp
 
 def format_of(request: Request, public_id: str, format_id: str) -> Any:
     """Return a format of a plan of this place; 404 for whom it does not exist."""
-    visible = queries.formats_visible_to(request.actor).filter(plan=plan_of(request, public_id))
-    return get_object_or_404(visible, public_id=format_id)
+    plan = plans.plans_of(request.jurisdiction, request.actor).filter(public_id=public_id)
+    return get_object_or_404(queries.formats_visible_to(request.actor).filter(plan__in=plan), public_id=format_id)
+
+
+def _find_list(request: Request, public_id: str, slug: str, format_id: str) -> str:
+    return reverse("tracking:formats", args=[request.jurisdiction.slug, public_id, slug])
+
+
+PAGES = WorkflowPages(
+    actions.FORMAT_WORKFLOW,
+    lambda request, public_id, slug, format_id: format_of(request, public_id, format_id),
+    _find_list,
+)
