@@ -109,12 +109,23 @@ def extend_call(
 
 @transaction.atomic
 def cancel_call(*, call: Call, reason: str, actor: Actor, at: datetime) -> Call:
-    """End a public call for good; its page stays, with the reason."""
+    """End a public call without results; its page stays, with the reason."""
     call = queries.lock_call(call)
     require(policies.can_cancel_call(actor, call, at))
     _note_change(call, "cancelled", reason, at)
     call.state = CallState.CANCELLED
     record(events.CallCancelled(**call.envelope, text=_save_call(call, at)), actor=actor, at=at)
+    return call
+
+
+@transaction.atomic
+def restore_call(*, call: Call, reason: str, actor: Actor, at: datetime) -> Call:
+    """Take a cancellation back: it is published again with its term and its rules, and its page keeps both reasons."""
+    call = queries.lock_call(call)
+    require(policies.can_restore_call(actor, call, at))
+    _note_change(call, "restored", reason, at)
+    call.state, call.cancelled_at = CallState.PUBLISHED, None
+    record(WORKFLOW.build_event(events.CallPublished, call, text=_save_call(call, at)), actor=actor, at=at)
     return call
 
 

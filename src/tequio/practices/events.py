@@ -31,6 +31,7 @@ class CallPublished(Fact):
     """A call is public. `closes_at` is the last second that enters; both instants are RFC 3339.
 
     `rules` is the SHA-256 of what no later fact may change, so the monitor notices even a signed change of it.
+    After a cancellation it takes that back; its text holds the reason.
     """
 
     name = "practices.call-published"
@@ -74,7 +75,7 @@ class CallExtended(Fact):
 
 
 class CallCancelled(Fact):
-    """A call ended for good without results; its text holds the reason."""
+    """A call ended without results; its text holds the reason."""
 
     name = "practices.call-cancelled"
     topic = Topic.PARTICIPATION

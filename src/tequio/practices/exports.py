@@ -57,6 +57,7 @@ def list_changes(call: Call) -> list[str]:
         "corrected": _("Corrected on %(on)s: %(reason)s"),
         "extended": _("Extended on %(on)s; it was to close on %(before)s: %(reason)s"),
         "cancelled": _("Cancelled on %(on)s: %(reason)s"),
+        "restored": _("Its cancellation was taken back on %(on)s: %(reason)s"),
     }
     return [
         sentences[one["kind"]]

@@ -86,6 +86,7 @@ class Call(Publishable, Inheritable):
     changed_at = models.DateTimeField()
 
     is_altered = False  # whether its words or rules are not the signed ones; `queries.hold_to_record` finds out
+    cancelled_at: datetime | None = None  # by the record, while that stands; the same finds out
 
     class Meta:
         ordering = ["-closes_at", "-pk"]

@@ -71,3 +71,15 @@ def can_cancel_call(actor: Actor, call: Call, at: datetime) -> Decision:
     if any(queries.is_scored.ask(call)) and not any(queries.is_stalled.ask(call, at)):
         return no(_("The jury is scoring already."))
     return YES
+
+
+def can_restore_call(actor: Actor, call: Call, at: datetime) -> Decision:
+    """Take a cancellation back, while that is fair to those who stopped working."""
+    if not (allowed := can_run_call(actor, call)):
+        return allowed
+    if not call.cancelled_at:
+        return no(_("This call for practices is not cancelled."))
+    if at > (due := queries.find_return_due(call, call.cancelled_at)):
+        said = _("Its cancellation could be taken back until %(when)s. Now only a new call is fair to everybody.")
+        return no(said % {"when": call.say_instant(due)})
+    return YES

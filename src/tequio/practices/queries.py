@@ -28,7 +28,7 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Officer, Request, institution_and_merged
 from tequio.practices.events import CallCancelled, CallCorrected, CallExtended, CallPublished
 from tequio.practices.models import Call
-from tequio.practices.vocab import RULES, WORDS, CallPhase, CallState
+from tequio.practices.vocab import RETURN_DAYS, RULES, WORDS, CallPhase, CallState
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.web.process import Process, Status, say_day, say_last_day, say_span, say_weekday
@@ -107,11 +107,21 @@ def hold_to_record(call: Call) -> Call:
     call.opens_at, call.closes_at = (datetime.fromisoformat(first[name]) for name in ("opens_at", "closes_at"))
     for one in stated[1:]:
         if one.type == CallCancelled.name:
-            call.state = CallState.CANCELLED
+            call.state, call.cancelled_at = CallState.CANCELLED, datetime.fromisoformat(one.at)
+        elif one.type == CallPublished.name:  # it returns, with the term that it had
+            call.state, call.cancelled_at = CallState.PUBLISHED, None
         elif one.type == CallExtended.name and call.is_extensible:
             call.closes_at = datetime.fromisoformat(one.data["closes_at"])
     call.is_altered = write_text(call)[1] != stated[-1].data.get("text")
     return call
+
+
+def find_return_due(call: Call, cancelled_at: datetime) -> datetime:
+    """Return until when a cancellation can be taken back: applicants keep at least half of the time that they had."""
+    if cancelled_at > call.closes_at:
+        return cancelled_at + timedelta(days=RETURN_DAYS)
+    since = max(cancelled_at, call.opens_at)
+    return since + (call.closes_at - since) / 2
 
 
 def find_phase(call: Call, at: datetime) -> CallPhase:

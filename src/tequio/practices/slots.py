@@ -83,5 +83,5 @@ OUTLET = Outlet(
     _("Call for practices"),
     find_unclosed,
     describe_call,
-    {"practices:draft_call", "practices:change_call", "practices:extend_call", "practices:publish_call"},
+    {f"practices:{step}_call" for step in ("draft", "change", "extend", "publish", "restore")},
 )

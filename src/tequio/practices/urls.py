@@ -33,4 +33,5 @@ urlpatterns = [
     re_path(rf"{CALL_ROUTE}/publicar/$", views.PAGES.publish, name="publish_call"),
     re_path(rf"{CALL_ROUTE}/prorrogar/$", views.extend_call, name="extend_call"),
     re_path(rf"{CALL_ROUTE}/cancelar/$", views.cancel_call, name="cancel_call"),
+    re_path(rf"{CALL_ROUTE}/deshacer-cancelacion/$", views.restore_call, name="restore_call"),
 ]

@@ -46,6 +46,8 @@ def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
         buttons=buttons,
         may_extend=policies.can_extend_call(actor, call, now()),
         may_cancel=buttons and policies.can_cancel_call(actor, call, now()),
+        may_restore=policies.can_restore_call(actor, call, now()),
+        keeps_cancelled=call.cancelled_at and policies.can_run_call(actor, call),
         mark=record.about(call.urn) if call.is_public else None,
     )
 
@@ -116,11 +118,29 @@ def cancel_call(request: Request, public_id: str) -> HttpResponse:
     """End a call without results."""
     call = queries.find_signed_call(request, public_id)
     require(policies.can_cancel_call(request.actor, call, now()))
-    title, lede = _("Cancel the call for practices"), _("This cannot be undone. Whoever applied is told by mail.")
+    title, due = _("Cancel the call for practices"), call.say_instant(queries.find_return_due(call, now()))
+    lede = _("Whoever applied is told by mail. You can take it back only until %(when)s.") % {"when": due}
     form, cancel = WithdrawalForm(posted(request)), partial(actions.cancel_call, call=call)
     told = _warn_of_mails(call, _("Nobody can apply or be recognised in it any more."))
     return answer_form(
         request, form, cancel, title=title, lede=lede, warnings=told, button=title, is_danger=True, back=call.edit_link
+    )
+
+
+@login_required
+def restore_call(request: Request, public_id: str) -> HttpResponse:
+    """Take a cancellation back."""
+    call, title = queries.find_signed_call(request, public_id), _("Take back the cancellation")
+    require(policies.can_restore_call(request.actor, call, now()))
+    return answer_form(
+        request,
+        WithdrawalForm(posted(request)),
+        partial(actions.restore_call, call=call),
+        title=title,
+        lede=_("It returns with its applications and its jury. Its page will say that it was cancelled, and why."),
+        warnings=_warn_of_mails(call, _("Its deadline does not move: %(when)s.") % {"when": call.closing}),
+        button=title,
+        back=call.edit_link,
     )
 
 

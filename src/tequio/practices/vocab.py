@@ -90,3 +90,6 @@ class Maturity(models.TextChoices):
     EARLY = "early", _("In an early stage")
     ADVANCED = "advanced", _("In an advanced stage")
     CONCLUDED = "concluded", pgettext_lazy("practice", "Concluded")
+
+
+RETURN_DAYS = 10  # in which the cancellation of a call that had closed can be taken back

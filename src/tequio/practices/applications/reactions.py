@@ -6,7 +6,7 @@ from tequio.jobs.actions import queue_letter
 from tequio.kit.heard import Heard, Reactions
 from tequio.kit.urn import parse
 from tequio.practices.applications import events, queries
-from tequio.practices.events import CallCancelled, CallCorrected, CallExtended
+from tequio.practices.events import CallCancelled, CallCorrected, CallExtended, CallPublished
 from tequio.practices.queries import calls
 from tequio.web.letters import write_letter
 
@@ -43,4 +43,5 @@ REACTIONS: Reactions = {
     CallCorrected: [tell_of_change],
     CallExtended: [tell_of_change],
     CallCancelled: [tell_of_change],
+    CallPublished: [tell_of_change],  # again, after a cancellation
 }

@@ -20,13 +20,15 @@ from tequio.practices import queries as calls
 from tequio.practices.applications.models import Application
 from tequio.practices.applications.queries import deputies, readers
 from tequio.practices.juries import policies, queries
-from tequio.practices.juries.models import JurySeat
+from tequio.practices.juries.models import Jury, JurySeat
 from tequio.practices.juries.vocab import SeatState, Stage
 from tequio.practices.models import Call
 from tequio.practices.policies import can_run_call
 from tequio.practices.vocab import CallState
 from tequio.record import queries as record
 from tequio.web.ways import Link
+
+_AT_WORK = (Stage.RUBRIC, Stage.SCORING, Stage.CALIBRATION)
 
 
 def fill() -> None:
@@ -86,22 +88,26 @@ def list_own_juries(user: User) -> list[Link]:
     return [Link(str(one), one.get_absolute_url()) for one in found]
 
 
-def list_juries_owed(officer: Officer, _at: datetime) -> list[Duty]:
-    """Say which calls of a convener have no public jury yet, and by when they promised one."""
+def list_juries_owed(officer: Officer, at: datetime) -> list[Duty]:
+    """Say which calls of a convener have no public jury yet, or one that is overdue; one query."""
     own = (
         Q(jurisdiction=officer.jurisdiction_id)
         if coordinates(officer, officer.jurisdiction_id)
         else calls.convened_by(officer)
     )
-    return [
-        Duty(
-            uid=f"{one.urn}:jury",
-            kind=_("Jury"),
-            what=_("Publish the jury's list"),
-            url=f"{one.get_absolute_url()}#jurado",
-            due=one.jury_by,
-            about=one.title,
-            step=_("Form the jury"),
-        )
-        for one in calls.calls().filter(own, state=CallState.PUBLISHED, jury__published_on=None, jury_by__isnull=False)
-    ]
+    owed = Q(jury__published_on=None, jury_by__isnull=False) | Q(jury__stage__in=_AT_WORK)
+    found = calls.calls().filter(own, owed, state=CallState.PUBLISHED).select_related("jury")
+    return [duty for one in found if (duty := _find_duty(one, at))]
+
+
+def _find_duty(call: Call, at: datetime) -> Duty | None:
+    jury: Jury | None = getattr(call, "jury", None)
+    if not (jury and jury.is_public):
+        url, what = f"{call.get_absolute_url()}#jurado", _("Publish the jury's list")
+        return Duty(f"{call.urn}:jury", _("Jury"), what, url, call.jury_by, call.title, _("Form the jury"))
+    # Its last day is for the ballots: it calibrates until the results are due.
+    due = max(jury.scores_due, call.results_by) if jury.stage == Stage.CALIBRATION else jury.scores_due
+    if call.jurisdiction.day_of(at) <= due:
+        return None
+    what = _("The jury is overdue: see what it lacks")
+    return Duty(f"{jury.urn}:overdue", _("Jury"), what, jury.get_absolute_url(), due, call.title, is_awaited=True)

@@ -16,7 +16,7 @@ from tequio.formalities.signing.queries import read_pdf
 from tequio.formalities.signing.vocab import InstrumentState
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
-from tequio.kit.locking import reload_row
+from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.paper import typeset
@@ -72,11 +72,11 @@ def freeze_ruling(*, call: Call, city: str, actor: Actor, at: datetime) -> Rulin
 def publish_ruling(*, ruling: Ruling, reason: str = "", actor: Actor, at: datetime) -> Ruling:
     """Make public at once the results, the signed act, every score, and the practices that enter the bank.
 
-    It takes a `reason` if half or more did not sign.
+    It takes a `reason` if half or more did not sign, or if it closes a sheet whose days are over.
     """
     call = lock_call(ruling.call)
     ruling = reload_row(queries.rulings(), ruling.pk)
-    require(policies.can_publish_ruling(actor, ruling))
+    require(policies.can_publish_ruling(actor, ruling, at))
     _refuse_altered(call)
     ranking = queries.read_final(call)
     outcome, told = queries.describe_outcome(ranking), ruling.document
@@ -127,10 +127,10 @@ def freeze_addendum(*, ruling: Ruling, city: str, actor: Actor, at: datetime) ->
 
 @transaction.atomic
 def publish_addendum(*, ruling: Ruling, reason: str = "", actor: Actor, at: datetime) -> Ruling:
-    """Let a signed recount hold, also in diplomas and in the bank. It takes a `reason` if half or more did not sign."""
+    """Let a signed recount hold, also in diplomas and in the bank. It takes a `reason` as a ruling does."""
     call = lock_call(ruling.call)
     ruling = reload_row(queries.rulings(), ruling.pk)
-    require(policies.can_publish_addendum(actor, ruling))
+    require(policies.can_publish_addendum(actor, ruling, at))
     _refuse_altered_ruling(ruling)
     act, told = reload_row(Instrument.objects, ruling.addendum_id), json.loads(ruling.addendum_text)
     is_signed = hash_text(ruling.addendum_text).encode() in read_pdf(act.pdf)
@@ -185,6 +185,9 @@ def _refuse_altered_ruling(ruling: Ruling) -> None:
 
 
 def _note_missing(ruling: Ruling, act: Instrument, reason: str, actor: Actor, at: datetime) -> None:
+    act = lock_row(Instrument.objects, act.pk)  # a signature that comes now counts, or finds the sheet closed
+    for line in queries.list_overdue(act, at):
+        signing.note_unsigned(signatory=line, reason=reason, actor=actor, at=at)
     if seats := queries.list_missing(act, ruling.call):
         note_missing_signatures(jury=ruling.call.jury, seats=seats, act=act.sha256, reason=reason, actor=actor, at=at)
 

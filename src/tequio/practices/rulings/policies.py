@@ -2,8 +2,11 @@
 
 from __future__ import annotations
 
+from datetime import datetime
+
 from django.utils.translation import gettext_lazy as _
 
+from tequio.formalities.signing.models import Instrument
 from tequio.formalities.signing.queries import is_party
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
@@ -29,7 +32,7 @@ def can_read_ruling(actor: Actor, ruling: Ruling) -> Decision:
     return no(_("The results are not public yet."))
 
 
-def can_publish_ruling(actor: Actor, ruling: Ruling) -> Decision:
+def can_publish_ruling(actor: Actor, ruling: Ruling, at: datetime | None = None) -> Decision:
     """The convener, once the act is signed: by a majority, or by some after the others were waited for."""
     if not (allowed := can_run_call(actor, ruling.call)):
         return allowed
@@ -37,7 +40,11 @@ def can_publish_ruling(actor: Actor, ruling: Ruling) -> Decision:
         return no(_("The jury has ruled, and its results are final."))
     if queries.is_outdated(ruling):
         return no(_("A score was set aside after this ruling was written. Another one must be signed."))
-    return YES if queries.is_enough(ruling.instrument) else no(_UNSIGNED)
+    return _is_signed(ruling.instrument, at)
+
+
+def _is_signed(act: Instrument | None, at: datetime | None) -> Decision:
+    return YES if act and (queries.is_enough(act) or (at and queries.list_overdue(act, at))) else no(_UNSIGNED)
 
 
 def can_freeze_addendum(actor: Actor, ruling: Ruling) -> Decision:
@@ -49,10 +56,9 @@ def can_freeze_addendum(actor: Actor, ruling: Ruling) -> Decision:
     return no(_("The addendum was sent for signature already.")) if queries.find_addendum(ruling) else YES
 
 
-def can_publish_addendum(actor: Actor, ruling: Ruling) -> Decision:
+def can_publish_addendum(actor: Actor, ruling: Ruling, at: datetime | None = None) -> Decision:
     """The convener, once it is signed as a ruling has to be."""
-    act = queries.find_addendum(ruling)
-    return can_run_call(actor, ruling.call) and (YES if act and queries.is_enough(act) else no(_UNSIGNED))
+    return can_run_call(actor, ruling.call) and _is_signed(queries.find_addendum(ruling), at)
 
 
 def can_set_ceremony(actor: Actor, ruling: Ruling) -> Decision:

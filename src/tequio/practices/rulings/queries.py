@@ -76,6 +76,14 @@ def is_enough(act: Instrument) -> bool:
     return was_open or _has_majority(lines) or all(one.is_signed or one.state == LineState.DECLINED for one in lines)
 
 
+def list_overdue(act: Instrument, at: datetime) -> list[Signatory]:
+    """Return the lines that still wait after the days of a sheet that somebody signed: publishing it notes them."""
+    if act.state != InstrumentState.OPEN or act.jurisdiction.day_of(at) <= find_signatures_due(act):
+        return []
+    lines = list_lines(act)
+    return [one for one in lines if one.state == LineState.WAITING] if any(one.is_signed for one in lines) else []
+
+
 def list_missing(act: Instrument, call: Call) -> list[JurySeat]:
     """Return the seats that did not sign an act, if they are half or more."""
     if _has_majority(lines := list_lines(act)):

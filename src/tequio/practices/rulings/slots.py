@@ -3,7 +3,10 @@
 from __future__ import annotations
 
 from datetime import datetime
+from typing import Any
 
+from django.db.models import OuterRef, Subquery
+from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
@@ -34,6 +37,7 @@ from tequio.practices.policies import can_run_call
 from tequio.practices.rulings import policies, queries
 from tequio.practices.rulings.lists import RULINGS
 from tequio.practices.rulings.models import Ruling
+from tequio.practices.vocab import CallState
 from tequio.record import queries as record
 from tequio.web import page
 from tequio.web.ways import Link
@@ -77,7 +81,8 @@ def lead_to_ruling(call: Call, actor: Actor, at: datetime) -> Panel | None:
         is_shown = bool(policies.can_read_ruling(actor, ruling))
     else:
         is_shown = bool(can_run_call(actor, call)) and Jury.objects.filter(call=call, stage=Stage.CLOSED).exists()
-    told = {"ruling": ruling, "ceremony": ruling and queries.describe_ceremony(ruling)}
+    told: dict[str, Any] = {"ruling": ruling, "ceremony": ruling and queries.describe_ceremony(ruling)}
+    told["may_freeze"] = is_shown and not ruling and policies.can_freeze_ruling(actor, call)
     return Panel(5, "practices/rulings/_of_call.html", told) if is_shown else None
 
 
@@ -106,13 +111,19 @@ def find_kept_ruling(actor: Actor, instrument: Instrument) -> Link | None:
 def list_owed_results(officer: people.Officer, _at: datetime) -> list[Duty]:
     """Say which results a convener has yet to publish, once their jury has ended or set a score aside."""
     ended = (Stage.CLOSED, Stage.PUBLISHED)
-    found = calls.calls().filter(jurisdiction=officer.jurisdiction_id, jury__stage__in=ended).select_related("jury")
+    acts = Ruling.objects.filter(call=OuterRef("pk"))
+    found = (
+        calls.calls()
+        .filter(jurisdiction=officer.jurisdiction_id, state=CallState.PUBLISHED, jury__stage__in=ended)
+        .select_related("jury")
+        .annotate(ruling=Subquery(acts.values("public_id")), addendum=Subquery(acts.values("addendum")))
+    )
     return [
         Duty(
             f"{one.urn}:rule",
             _("Call for practices"),
             _("Have the ruling signed, and publish it") if is_first else _("Have the addendum signed, and publish it"),
-            one.get_absolute_url(),
+            _lead_on(one, one.ruling, "ruling" if is_first or one.addendum else "addendum_freeze"),
             one.results_by if is_first else None,
             one.title,
             is_awaited=True,
@@ -122,6 +133,10 @@ def list_owed_results(officer: people.Officer, _at: datetime) -> list[Duty]:
         )
         if (is_first := one.jury.stage == Stage.CLOSED) or split_set_aside(one.jury)[1]
     ]
+
+
+def _lead_on(call: Call, ruling: str | None, step: str) -> str:
+    return reverse(f"practices:{step}", args=[call.jurisdiction.slug, ruling]) if ruling else call.get_absolute_url()
 
 
 def describe_prize_giving(ruling: Ruling) -> Outgoing:

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from datetime import date
 from functools import partial
 from itertools import pairwise
 from typing import Any
@@ -17,7 +18,7 @@ from django.views.decorators.http import require_safe
 from tequio.formalities.signing.models import Instrument
 from tequio.formalities.signing.queries import is_party, read_sheet
 from tequio.kit.clock import now
-from tequio.kit.policy import require
+from tequio.kit.policy import YES, require
 from tequio.kit.urn import parse
 from tequio.paper import typeset
 from tequio.paper.diploma import write_diploma
@@ -51,7 +52,7 @@ def show_ruling(request: Request, public_id: str) -> HttpResponse:
         **_describe_recounts(request, ruling),
         signatures=read_sheet(ruling.instrument, request.actor, is_keeper=bool(may_run)),
         may_run=may_run,
-        may_publish=policies.can_publish_ruling(request.actor, ruling),
+        may_publish=policies.can_publish_ruling(request.actor, ruling, now()),
         is_standing=queries.is_standing(ruling),
         mark=record.about(ruling.urn, ruling.instrument.urn) if ruling.published_on else None,
     )
@@ -69,7 +70,7 @@ def _describe_results(ruling: Ruling) -> dict[str, Any]:
         "counts": exports.count_applications(told),
         "decisions": list(exports.list_decisions(told)),
         "exceptions": exports.list_exceptions(told, ruling.call.jury.amendments),
-        "signatures_due": queries.find_signatures_due(ruling.instrument),
+        "signatures_due": _find_day_ahead(ruling.instrument),
         "ceremony": queries.describe_ceremony(ruling),
         "headings": [_("Practice"), _("Rank"), _("Points out of 100")],
         "awards": [queries.dress_row(one, sheets) | {"means": means.get(one["application"])} for one in told["awards"]],
@@ -77,12 +78,24 @@ def _describe_results(ruling: Ruling) -> dict[str, Any]:
     }
 
 
+def _find_day_ahead(act: Instrument) -> date | None:
+    due = queries.find_signatures_due(act)
+    return due if act.jurisdiction.day_of(now()) <= due else None
+
+
+def _describe_rewriting(request: Request, ruling: Ruling) -> dict[str, Any]:
+    """Say whether its act has to be written again, and what keeps that back: a new tie, or a cancellation."""
+    is_outdated = queries.is_outdated(ruling)
+    anew = policies.can_freeze_ruling(request.actor, ruling.call) if is_outdated or not ruling.call.stands else YES
+    return {"is_outdated": is_outdated, "obstacle": "" if anew else anew.reason}
+
+
 def _describe_recounts(request: Request, ruling: Ruling) -> dict[str, Any]:
     """Say what was set aside before the ruling, what each addendum replaced, and what waits for the next one."""
     editions, actor, act = ruling.editions, request.actor, queries.find_addendum(ruling)
     waits = queries.list_set_aside(ruling)[1]
     return {
-        "is_outdated": queries.is_outdated(ruling),
+        **_describe_rewriting(request, ruling),
         "recount": exports.list_recount(ruling.document),
         "addenda": [
             one
@@ -95,9 +108,9 @@ def _describe_recounts(request: Request, ruling: Ruling) -> dict[str, Any]:
         ],
         "waiting": exports.list_recount(ruling.document | queries.recount_ruling(ruling)) if waits else [],
         "addendum": read_sheet(act, actor) if act and is_party(actor, act) else None,
-        "addendum_due": act and queries.find_signatures_due(act),
+        "addendum_due": act and _find_day_ahead(act),
         "may_amend": waits and policies.can_freeze_addendum(actor, ruling),
-        "may_publish_addendum": act and policies.can_publish_addendum(actor, ruling),
+        "may_publish_addendum": act and policies.can_publish_addendum(actor, ruling, now()),
     }
 
 
@@ -143,7 +156,7 @@ def download_draft(request: Request, public_id: str) -> HttpResponse:
 def publish_ruling(request: Request, public_id: str) -> HttpResponse:
     """Publish the results, after asking."""
     ruling, title = _find_ruling(request, public_id), _("Publish the results")
-    require(policies.can_publish_ruling(request.actor, ruling))
+    require(policies.can_publish_ruling(request.actor, ruling, now()))
     form, warnings = _ask_of_missing(request, ruling, ruling.instrument)
     told = ruling.document
     warnings.append(Link(_("Applicants to be told: %(n)s.") % {"n": told["received"] - told["withdrawn"]}, ""))
@@ -173,6 +186,7 @@ def freeze_addendum(request: Request, public_id: str) -> HttpResponse:
         partial(actions.freeze_addendum, ruling=ruling),
         title=_("Prepare the addendum"),
         lede=_("It is written from the recount. The results change once it is signed and you publish it."),
+        warnings=[Link(one, "") for one in exports.list_recount(ruling.document | queries.recount_ruling(ruling))],
         button=_("Ask the jury to sign"),
         back=Link(ruling, ruling.get_absolute_url()),
     )
@@ -182,7 +196,7 @@ def freeze_addendum(request: Request, public_id: str) -> HttpResponse:
 def publish_addendum(request: Request, public_id: str) -> HttpResponse:
     """Publish a signed recount, after saying what it changes."""
     ruling, title = _find_ruling(request, public_id), _("Publish the addendum")
-    require(policies.can_publish_addendum(request.actor, ruling))
+    require(policies.can_publish_addendum(request.actor, ruling, now()))
     form, warnings = _ask_of_missing(request, ruling, Instrument.objects.get(pk=ruling.addendum_id or 0))
     told = ruling.document | json.loads(ruling.addendum_text)
     lede = _("The results, the diplomas and the bank change, and this cannot be undone. Applicants to be told: %(n)s.")
@@ -199,12 +213,13 @@ def publish_addendum(request: Request, public_id: str) -> HttpResponse:
 
 
 def _ask_of_missing(request: Request, ruling: Ruling, act: Instrument) -> tuple[RefusableForm, list[Link]]:
-    if not (seats := queries.list_missing(act, ruling.call)):
-        return RefusableForm(posted(request)), []
-    said = _(
+    closes = _("This closes the signature sheet, and notes with your reason that these did not sign: %(seats)s.")
+    lacks = _(
         "It lacks a majority of signatures. Its page will say, with your reason, that these did not sign: %(seats)s."
     )
-    return WithdrawalForm(posted(request)), [Link(said % {"seats": ", ".join(map(str, seats))}, "")]
+    named = ((closes, queries.list_overdue(act, now())), (lacks, queries.list_missing(act, ruling.call)))
+    warnings = [Link(said % {"seats": ", ".join(map(str, who))}, "") for said, who in named if who]
+    return (WithdrawalForm if warnings else RefusableForm)(posted(request)), warnings
 
 
 @login_required

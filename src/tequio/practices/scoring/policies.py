@@ -39,10 +39,12 @@ def can_score_application(actor: Actor, jury: Jury, *found: Application) -> Deci
     return can_fill_ballot(actor, jury) and jurors.is_impartial(actor, jury, *found)
 
 
-def can_seal_ballot(actor: Actor, jury: Jury) -> Decision:
-    """Only once it is settled who competes: the first seal ends admissions."""
+def can_seal_ballot(actor: Actor, jury: Jury, *, waits: bool | None = None) -> Decision:
+    """Only once it is settled who competes: the first seal ends admissions. A page may know whether one `waits`."""
     allowed = can_fill_ballot(actor, jury)
-    if allowed and jury.call.applications.filter(state=ApplicationState.SUBMITTED).exists():
+    if allowed and waits is None:
+        waits = jury.call.applications.filter(state=ApplicationState.SUBMITTED).exists()
+    if allowed and waits:
         return no(_("Some applications still await admission: the jury's page says if one is yours to decide."))
     return allowed
 

@@ -18,6 +18,7 @@ from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Denied
 from tequio.practices.applications.models import Application
 from tequio.practices.applications.queries import admitted_to, applications, read_last_facts
+from tequio.practices.applications.vocab import ApplicationState
 from tequio.practices.juries import queries as juries
 from tequio.practices.juries.models import Juror, Jury, JurySeat
 from tequio.practices.juries.vocab import BEFORE_REVEAL, KEPT_DAYS, Matter, SeatState, Stage
@@ -49,7 +50,18 @@ class Task:
 
 def list_tasks(seat: JurySeat) -> list[Task]:
     """Return every application that competes, as the juror of a seat sees it."""
-    found = list(admitted_to(seat.jury.call))
+    return _build_tasks(seat, list(admitted_to(seat.jury.call)))
+
+
+def read_ballot(seat: JurySeat) -> tuple[list[Task], bool]:
+    """Return the same, and whether an application awaits admission, at the same cost."""
+    states = (ApplicationState.ADMITTED, ApplicationState.SUBMITTED)
+    found = list(applications().filter(call=seat.jury.call, state__in=states).order_by("number"))
+    admitted = [one for one in found if one.state == ApplicationState.ADMITTED]
+    return _build_tasks(seat, admitted), len(admitted) < len(found)
+
+
+def _build_tasks(seat: JurySeat, found: list[Application]) -> list[Task]:
     barred = juries.find_conflicts(seat.jury, found)[seat.pk]
     cards = {one.application_id: one for one in seat.member.cards.all()}
     tasks = []

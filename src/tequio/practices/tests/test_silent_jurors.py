@@ -6,20 +6,25 @@ from datetime import datetime, timedelta
 from typing import Any
 
 import pytest
+from django.urls import reverse
 
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing.queries import read_pdf
+from tequio.formalities.tests import worlds_signing
 from tequio.kit import clock
 from tequio.kit.policy import Denied
 from tequio.people.queries import Visitor
 from tequio.practices.juries import actions as seating
 from tequio.practices.juries.policies import can_make_second_call
+from tequio.practices.juries.slots import list_juries_owed
 from tequio.practices.policies import can_cancel_call
 from tequio.practices.rulings.policies import can_publish_ruling
 from tequio.practices.rulings.queries import rulings
+from tequio.practices.rulings.slots import list_owed_results
 from tequio.practices.scoring import actions
 from tequio.practices.tests import worlds_scoring
 from tequio.practices.tests.test_bank import browse, read
+from tequio.practices.tests.test_late_conflicts import closed, excuse
 from tequio.practices.tests.test_ruling_acts import find_lacking, judged
 from tequio.practices.tests.worlds_rulings import frozen, ruled, sign
 from tequio.practices.tests.worlds_scoring import reread
@@ -96,8 +101,10 @@ def test_an_act_that_was_left_open_for_its_days_is_published_with_a_reason(at: d
     world = judged(at)
     ruling, chief = sign(frozen(world, world.call, at), at, but=[2]), world.coordination
     page, silent = ruling.get_absolute_url(), world.jury.seats.all()[1]
-    assert "22 de junio de 2023" in read(page, chief)
+    with clock.frozen(at):
+        assert "22 de junio de 2023" in read(page, chief)
     with clock.frozen(at + 11 * DAY):
+        assert "22 de junio de 2023" not in read(page, chief)
         browse(chief).post(ruling.instrument.address("sign_not", 2), {"reason": "No contesta."})
         assert str(silent) in read(f"{page}publicar/", chief)
         assert [browse(chief).post(f"{page}publicar/", one).status_code for one in ({}, WHY)] == [422, 302]
@@ -139,3 +146,71 @@ def test_the_days_run_anew_once_a_closed_sheet_is_opened_again(at: datetime, day
     signing.note_unsigned(signatory=act.signatories.get(order=2), **by, at=at + days * DAY)
 
     assert bool(can_publish_ruling(world.coordination, rulings().get())) == counts
+
+
+@pytest.mark.postgres
+@pytest.mark.parametrize("silent", [[3, 4], [4]])
+def test_one_page_with_one_reason_closes_the_sheet_and_publishes(at: datetime, silent: list[int]) -> None:
+    world = closed(at)
+    ruling, chief = frozen(world, world.call, at), world.coordination
+    page, publish = ruling.get_absolute_url(), f"{ruling.get_absolute_url()}publicar/"
+    assert not can_publish_ruling(chief, rulings().get(), at + 11 * DAY)  # nobody signed
+    sign(ruling, at, but=silent)
+    with clock.frozen(at + 10 * DAY):
+        assert (publish in read(page, chief), browse(chief).post(publish, WHY).status_code) == (False, 403)
+    with clock.frozen(at + 11 * DAY):
+        assert [one.url for one in list_owed_results(chief, clock.now())] == [page]
+        assert publish in read(page, chief)
+        assert "cierra la hoja de firmas" in read(publish, chief)
+
+        assert [browse(chief).post(publish, one).status_code for one in ({}, WHY)] == [422, 302]
+
+        assert (WHY["reason"] in read(page), "No firmaron: " in read(page)) == (True, len(silent) == 2)
+    act = rulings().get().instrument
+    assert (act.state, [one.order for one in act.signatories.filter(reason=WHY["reason"])]) == ("complete", silent)
+
+
+@pytest.mark.postgres
+def test_an_addendum_takes_three_pages_from_the_desk(at: datetime) -> None:
+    world = closed(at)
+    page, chief = ruled(world, world.call, at).get_absolute_url(), world.coordination
+    excuse(world, at)
+    with clock.frozen(at):
+        (first,) = list_owed_results(chief, at)
+        assert "P-0006. Antes: 47.50" in read(first.url, chief)
+        browse(chief).post(first.url, {"city": "Linares"})
+    act: Any = rulings().get().addendum
+    for line in act.signatories.all()[:2]:
+        juror: Any = Visitor(line.account)
+        worlds_signing.sign(line, juror, at)
+    with clock.frozen(at + 11 * DAY):
+        (second,), third = list_owed_results(chief, clock.now()), f"{page}adenda/publicar/"
+        assert third in read(second.url, chief)
+
+        assert [browse(chief).post(third, one).status_code for one in ({}, WHY)] == [422, 302]
+
+    act.refresh_from_db()
+    assert (act.state, act.is_public, len(rulings().get().addenda)) == ("complete", True, 1)
+
+
+@pytest.mark.postgres
+def test_the_desk_of_the_coordination_says_so_from_the_day_after(at: datetime) -> None:
+    world = worlds_scoring.scoring(at)
+    chief, page = world.coordination, world.jury.get_absolute_url()
+
+    last = at + (world.jury.scores_due - at.date())
+    assert [[one.url for one in list_juries_owed(chief, when)] for when in (last, last + DAY)] == [[], [page]]
+    with clock.frozen(last + DAY):
+        assert page in read(reverse("portal:desk"), chief)
+    worlds_scoring.seal(world.jury, world.jurors, at)
+    actions.reveal_ballots(jury=world.jury, actor=world.jurors[0], at=at)
+    assert [len(list_juries_owed(chief, last + n * DAY)) for n in (1, 99)] == [0, 1]
+
+
+def test_a_tie_that_waits_is_said_instead_of_the_way_to_the_ruling(at: datetime) -> None:
+    world = worlds_scoring.revealed(at)
+    worlds_scoring.close(world.jury, world.jurors, at)
+    with clock.frozen(at):
+        assert "Preparar el acta" not in read(world.call.get_absolute_url(), world.coordination)
+        worlds_scoring.break_ties(world.jury, at)
+        assert "Preparar el acta" in read(world.call.get_absolute_url(), world.coordination)

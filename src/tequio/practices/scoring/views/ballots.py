@@ -39,7 +39,7 @@ def show_ballot(request: Request, public_id: str) -> HttpResponse:
     jury = juries.find_jury(request, public_id)
     require(policies.can_see_ballot(request.actor, jury))
     seat = juries.own_seat(request.actor, jury)
-    tasks = queries.list_tasks(seat)
+    tasks, waits = queries.read_ballot(seat)
     return page(
         request,
         "practices/scoring/ballot.html",
@@ -49,7 +49,7 @@ def show_ballot(request: Request, public_id: str) -> HttpResponse:
         shown=Paginator(tasks, PER_PAGE).get_page(request.GET.get("page")),
         absent=[one for one in jury.seats.all() if one.is_absent],
         may_fill=policies.can_fill_ballot(request.actor, jury),
-        may_seal=not any(one.is_owed for one in tasks) and policies.can_seal_ballot(request.actor, jury),
+        may_seal=not any(one.is_owed for one in tasks) and policies.can_seal_ballot(request.actor, jury, waits=waits),
         may_reveal=policies.can_reveal_ballots(request.actor, jury),
         may_compare=policies.can_see_scores(request.actor, jury),
     )
@@ -110,10 +110,10 @@ def seal_ballot(request: Request, public_id: str) -> HttpResponse:
     """Seal one's ballot, after asking."""
     jury = juries.find_jury(request, public_id)
     require(policies.can_fill_ballot(request.actor, jury))
-    tasks = queries.list_tasks(juries.own_seat(request.actor, jury)) if request.method == "GET" else []
+    tasks, waits = queries.read_ballot(juries.own_seat(request.actor, jury)) if request.method == "GET" else ([], None)
     owed = ", ".join(one.application.folio for one in tasks if one.is_owed)
     if not owed:
-        require(policies.can_seal_ballot(request.actor, jury))
+        require(policies.can_seal_ballot(request.actor, jury, waits=waits))
     lacks = _("These applications still lack a mark, or the reason for their applicant: %(folios)s.")
     said = _(
         "With the ruling, your marks and the folios that you did not score are public, in your institution's name."
