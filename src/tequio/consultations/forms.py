@@ -111,6 +111,13 @@ class ExtensionForm(RefusableForm):
     reason = reason_field()
 
 
+class FirstDayForm(RefusableForm):
+    """On which day a public call begins after all, and why."""
+
+    opens_on = forms.DateField(label=_("First day"), widget=DayInput, input_formats=_DAYS)
+    reason = reason_field()
+
+
 class NeedForm(RefusableForm):
     """A need, and where its mentions come from."""
 

@@ -70,7 +70,12 @@ CONSULTATIONS = PublicList(
         ),
         Column("concluded_on", _("Day of its results"), date | None, where=DATA),
         Column("reason", _("Why it was last corrected"), where=DATA),
-        Column("moves", _("Each change of its last day: on, before, after, reason"), list[dict[str, str]], where=API),
+        Column(
+            "moves",
+            _("Each change of its last day: on, before, after, reason. Of its first: first_before, first_after"),
+            list[dict[str, str]],
+            where=API,
+        ),
         Column(
             "results",
             _("Once published: turnout, needs, conclusions and decision; a count that is not told is null"),

@@ -51,6 +51,7 @@ class Consultation(Publishable):
     invited = models.PositiveIntegerField(null=True, blank=True)
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     # Each extension and early close, all public: [{on, before, after, reason}].
+    # A correction of the first day leaves the last one as it is, and adds first_before and first_after.
     moves = models.JSONField(default=list, blank=True)
     # As staff write them. Everybody reads `results`, which is frozen and holds no small count.
     conclusions = models.TextField(blank=True)

@@ -6,6 +6,7 @@ from datetime import datetime
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.consultations import queries
 from tequio.consultations.models import Consultation
 from tequio.consultations.vocab import Stage
 from tequio.kit.actor import Actor
@@ -51,6 +52,14 @@ def can_close_consultation(actor: Actor, consultation: Consultation, at: datetim
     if _find_stage(consultation, at) not in (Stage.COMING, Stage.OPEN):
         return no(_("Only a consultation that is open, or about to open, can be closed."))
     return can_keep_consultations(actor, consultation.jurisdiction_id)
+
+
+def can_correct_first_day(actor: Actor, consultation: Consultation, at: datetime) -> Decision:
+    """Give a public call another first day, if there is one that is true and shuts nobody out."""
+    if not (allowed := can_systematise(actor, consultation)):
+        return allowed
+    earliest, latest = queries.find_first_days(consultation, at)
+    return YES if earliest <= latest else no(_("Its first day stays: people have taken part, or its time is up."))
 
 
 def can_systematise(actor: Actor, consultation: Consultation) -> Decision:

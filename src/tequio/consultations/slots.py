@@ -130,5 +130,5 @@ OUTLET = Outlet(
     _("Open consultation"),
     lambda place, today: place.consultations.filter(state=State.PUBLIC, closes_on__gte=today),
     describe_consultation,
-    {"consultations:draft", "consultations:change", "consultations:extend"},
+    {"consultations:draft", "consultations:change", "consultations:extend", "consultations:first_day"},
 )

@@ -31,6 +31,7 @@ urlpatterns: list[URLPattern] = [
     re_path(rf"{_ONE}/publicar/$", calls.PAGES.publish, name="publish"),
     re_path(rf"{_ONE}/retirar/$", calls.PAGES.withdraw, name="withdraw"),
     re_path(rf"{_ONE}/ampliar/$", calls.extend_call, name="extend"),
+    re_path(rf"{_ONE}/primer-dia/$", calls.correct_first_day, name="first_day"),
     re_path(rf"{_ONE}/cerrar/$", calls.close_call, name="close"),
     re_path(rf"{_ONE}/informe/$", reading.show_report, name="report"),
     re_path(rf"{_ONE}/necesidades\.csv$", reading.download_needs, name="needs_csv"),

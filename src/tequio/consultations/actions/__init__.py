@@ -1,6 +1,6 @@
 """Every change of calls and of their results."""
 
-from tequio.consultations.actions.calls import WORKFLOW, close_consultation, extend_consultation
+from tequio.consultations.actions.calls import WORKFLOW, close_consultation, correct_first_day, extend_consultation
 from tequio.consultations.actions.results import (
     code_answers,
     count_options,

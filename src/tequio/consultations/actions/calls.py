@@ -1,4 +1,4 @@
-"""Calls: write, publish, correct, withdraw, extend, close."""
+"""Calls: write, publish, correct, withdraw, extend, close, and correct the first day."""
 
 from __future__ import annotations
 
@@ -84,12 +84,13 @@ class CallWorkflow(Workflow[Consultation]):
     def list_warnings(self, item: Consultation, step: str) -> Iterable[Any]:
         if step != "publish":
             return ()
-        said = _("It will be open from %(first)s to %(last)s. After this it can only be extended or closed early.")
+        said = _("It will be open from %(first)s to %(last)s. Any later change of these days is public.")
         return [said % {"first": write_day(item.opens_on), "last": write_day(item.closes_on)}]
 
     def prepare(self, item: Consultation, step: str, actor: Actor, at: datetime) -> None:
         """Publish its questionnaire, if that is a draft; and let what was closed early return closed."""
-        if step == "restore" and item.moves and item.moves[-1]["after"] <= item.moves[-1]["before"]:
+        moves = [one for one in item.moves if "first_after" not in one]
+        if step == "restore" and moves and moves[-1]["after"] <= moves[-1]["before"]:
             item.state = State.CLOSED
         survey = item.questionnaire if step == "publish" else None
         if survey and survey.state == asking.State.DRAFT and (version := asked.version_in_draft(survey)):
@@ -111,7 +112,7 @@ def extend_consultation(
     before, today = call.closes_on, call.jurisdiction.day_of(at)
     if closes_on <= before or closes_on < today:
         raise Refused("closes_on", _("Choose a day after its present last day, and not in the past."))
-    _move_last_day(call, closes_on, reason, today)
+    _note_move(call, closes_on, reason, today)
     _check_dates(call)
     call.state = State.PUBLIC
     call.save()  # first, so that its questionnaire goes out as a part of it
@@ -128,15 +129,36 @@ def close_consultation(*, consultation: Consultation, reason: str, actor: Actor,
     call = lock_call(consultation)
     require(policies.can_close_consultation(actor, call, at))
     today = call.jurisdiction.day_of(at)
-    _move_last_day(call, today, reason, today)
+    _note_move(call, today, reason, today)
     call.opens_on, call.state = min(call.opens_on, today), State.CLOSED
     call.save()
     record(events.CallClosed(**name_call(call), text=queries.write_text(call)[1]), actor=actor, at=at)
     return call
 
 
-def _move_last_day(call: Consultation, day: date, reason: str, today: date) -> None:
-    days = {"on": today, "before": call.closes_on, "after": day}
+@transaction.atomic
+def correct_first_day(
+    *, consultation: Consultation, opens_on: date, reason: str, actor: Actor, at: datetime
+) -> Consultation:
+    """Give a public call another first day; its page keeps both, with the reason. The same day changes nothing."""
+    call = lock_call(consultation)
+    require(policies.can_systematise(actor, call))
+    if opens_on == call.opens_on:
+        return call
+    require(policies.can_correct_first_day(actor, call, at))
+    earliest, latest = queries.find_first_days(call, at)
+    if not earliest <= opens_on <= latest:
+        said = _("Its first day can be any from %(first)s to %(last)s.")
+        raise Refused("opens_on", said % {"first": write_day(earliest), "last": write_day(latest)})
+    today = call.jurisdiction.day_of(at)
+    _note_move(call, call.closes_on, reason, today, first_before=call.opens_on, first_after=opens_on)
+    call.opens_on = opens_on
+    _check_dates(call)
+    return WORKFLOW.save_revision(call, reason, None, actor, at)
+
+
+def _note_move(call: Consultation, day: date, reason: str, today: date, **first: date) -> None:
+    days = {"on": today, "before": call.closes_on, "after": day, **first}
     call.moves.append({name: one.isoformat() for name, one in days.items()} | {"reason": take_reason(reason)})
     call.closes_on = day
 

@@ -5,6 +5,7 @@ from tequio.consultations.queries.calls import (
     PagePart,
     consultations,
     consultations_for,
+    find_first_days,
     find_open_surveys,
     find_owner,
     findable_consultations,

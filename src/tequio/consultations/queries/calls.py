@@ -4,13 +4,13 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
-from datetime import datetime
+from datetime import date, datetime, timedelta
 from typing import Any, Literal
 
 from django.db.models import Exists, ManyToOneRel, OuterRef, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
-from tequio.consultations.events import TOLD
+from tequio.consultations.events import TOLD, CallPublished
 from tequio.consultations.models import Consultation, ConsultationQuerySet
 from tequio.consultations.vocab import State
 from tequio.contributions.models import Thread
@@ -71,6 +71,21 @@ def has_participation(call: Consultation) -> bool:
         if isinstance(link, ManyToOneRel):
             found |= Q(Exists(link.related_model._base_manager.filter(**{link.field.name: call})))
     return bool(Consultation.objects.filter(found, pk=call.pk).exists())
+
+
+def find_first_days(call: Consultation, at: datetime) -> tuple[date, date]:
+    """Return the earliest and the latest day that may become the first of a public call.
+
+    It never claims a past day on which it was not open, nor denies one on which people could and did take part.
+    """
+    today = call.jurisdiction.day_of(at)
+    if today < call.opens_on:
+        return today, call.closes_on
+    if call.state == State.PUBLIC and today <= call.closes_on and not has_participation(call):
+        return call.opens_on + timedelta(days=1), call.closes_on
+    first = record.entries_of(call.urn).filter(type=CallPublished.name).order_by("seq").first()
+    published_on = call.jurisdiction.day_of(first.at) if first else call.opens_on
+    return call.opens_on + timedelta(days=1), min(published_on, call.closes_on)
 
 
 def offer_questionnaires(jurisdiction: Jurisdiction, consultation: Consultation | None) -> QuerySet[Questionnaire]:

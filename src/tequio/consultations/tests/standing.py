@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from types import SimpleNamespace
 
 from tequio.consultations.cocreation import actions as cocreation
@@ -10,9 +10,10 @@ from tequio.consultations.tests import worlds, worlds_proposals, worlds_sums
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
-    """Add a call in draft and an open one that takes proposals; then what each subject adds."""
+    """Add a call in draft, a coming one, and an open one that takes proposals; then what each subject adds."""
     world.call_draft = worlds.draft(world, at, title="Consulta en borrador")
     world.call = worlds.published(world, at, takes_proposals=True)
+    world.call_coming = worlds.published(world, at, title="Consulta por abrir", opens_on=at.date() + timedelta(days=9))
     worlds.stand_results(world, at)
     world.clarity_survey = worlds_sums.rated_survey(world, at)
     world.programme = worlds_sums.confirmed_programme(world, at)

@@ -1,4 +1,4 @@
-"""Writing a call, and moving its last day."""
+"""Writing a call, and moving its days."""
 
 from __future__ import annotations
 
@@ -78,6 +78,20 @@ def extend_call(request: Request, public_id: str) -> HttpResponse:
         back=link_to(call),
         done=_("The consultation was extended."),
     )
+
+
+@login_required
+def correct_first_day(request: Request, public_id: str) -> HttpResponse:
+    """Give a call another first day."""
+    call, title = find_call(request, public_id), _("Correct its first day")
+    require(policies.can_correct_first_day(request.actor, call, now()))
+    first, last = map(write_day, queries.find_first_days(call, now()))
+    form = forms.FirstDayForm(posted(request), initial={"opens_on": call.opens_on})
+    days = _("Its first day can be any from %(first)s to %(last)s.") % {"first": first, "last": last}
+    form.fields["opens_on"].help_text = days
+    lede = _("Nobody can take part before that day. Everybody will see both days, and your reason.")
+    save = partial(actions.correct_first_day, consultation=call)
+    return answer_form(request, form, save, title=title, lede=lede, back=link_to(call), done=_("It was saved."))
 
 
 @login_required

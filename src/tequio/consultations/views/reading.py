@@ -58,11 +58,18 @@ def show_call(request: Request, public_id: str, slug: str) -> HttpResponse:
         bars=_draw_needs(call.results, told.get("turnout"))[:_ON_PAGE],
         waiting=waiting[:_ON_PAGE],
         more_waiting=len(waiting[_ON_PAGE:]),
-        buttons=PAGES.offer(request, call),
-        may_keep=policies.can_keep_consultations(request.actor, request.jurisdiction),
-        may_extend=policies.can_extend_consultation(request.actor, call),
-        may_close=policies.can_close_consultation(request.actor, call, at),
+        **_offer_steps(request, call, at),
     )
+
+
+def _offer_steps(request: Request, call: Consultation, at: datetime) -> dict[str, Any]:
+    return {
+        "buttons": PAGES.offer(request, call),
+        "may_keep": policies.can_keep_consultations(request.actor, request.jurisdiction),
+        "may_extend": policies.can_extend_consultation(request.actor, call),
+        "may_redate": policies.can_correct_first_day(request.actor, call, at),
+        "may_close": policies.can_close_consultation(request.actor, call, at),
+    }
 
 
 @require_safe
