@@ -79,7 +79,8 @@ class WorkWorkflow(ErasableWorkflow[Work]):
     def list_warnings(self, item: Work, step: str) -> Iterable[Any]:
         if step == "erase":
             return [_("The credit of its author is erased.")]
-        return [_("Only its title stays on its page."), *item.list_losses()] if step == "withdraw" else ()
+        hidden = _("What it says is no longer shown: its page gives its title, and why it was withdrawn.")
+        return [hidden, *item.list_losses()] if step == "withdraw" else ()
 
     def prepare(self, item: Work, step: str, actor: Actor, at: datetime) -> None:
         _end_review(item)
@@ -163,12 +164,20 @@ class WorkWorkflow(ErasableWorkflow[Work]):
         return work if is_reviewed else changed
 
     @transaction.atomic
-    def publish(self, *, item: Work, revision: int | None = None, actor: Actor, at: datetime) -> Any:
+    def publish(
+        self,
+        *,
+        item: Work,
+        values: Mapping[str, Any] | None = None,
+        revision: int | None = None,
+        actor: Actor,
+        at: datetime,
+    ) -> Any:
         """Publish a draft, or the correction that waits. Raises Refused if it changed since `revision` was read."""
         work = self.lock(item)
         require(self.can_publish(actor, work))
         if not (work.is_public and work.sent_at):
-            return super().publish(item=work, revision=revision, actor=actor, at=at)
+            return super().publish(item=work, values=values, revision=revision, actor=actor, at=at)
         work.check_revision(revision)
         proposed = queries.read_proposal(work)
         _fill_work(work, proposed)

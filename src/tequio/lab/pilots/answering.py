@@ -18,15 +18,18 @@ from tequio.lab.answering import answer_work_form
 from tequio.lab.maps.models import Map
 from tequio.lab.maps.queries import draw_maps
 from tequio.lab.pilots import forms, policies
+from tequio.lab.pilots.checks import check_evaluations_used
 from tequio.lab.pilots.models import Handover, Pilot, PilotReport, PilotWork, Prototype
 from tequio.lab.pilots.queries.course import Course, follow_promise
+from tequio.lab.pilots.queries.telling import is_named_in_plans
 from tequio.lab.pilots.vocab import DAYS_TO_ANSWER
 from tequio.lab.queries import find_work, published_works, works_for
 from tequio.lab.vocab import LONGEST_LINE, State
 from tequio.people.queries import Request
 from tequio.tracking.evaluations.queries import report_of
 from tequio.tracking.queries import is_public
-from tequio.web.forms import posted
+from tequio.tracking.vocab import NO_MILESTONE
+from tequio.web.forms import posted, read_obstacle
 from tequio.web.ways import Link
 
 _TITLES = {PilotReport: _("Results of “%(name)s”"), Handover: _("Hand-over of “%(name)s”")}
@@ -69,7 +72,8 @@ def _list_next_steps(request: Request, course: Course) -> list[Link]:
                 Link(words, f"{reverse('lab:draft_work', args=[place.slug, kind.NOUN])}?piloto={pilot.public_id}")
             )
     if policies.can_evaluate_pilot(actor, pilot):
-        ways.append(Link(_("Open its evaluation"), pilot.address("evaluate_pilot")))
+        obstacle = read_obstacle(request, lambda: check_evaluations_used(pilot))
+        ways.append(Link(obstacle, "") if obstacle else Link(_("Open its evaluation"), pilot.address("evaluate_pilot")))
     if (offer := course.offer) and not offer.is_promised and policies.can_answer_handover(actor, offer):
         ways.append(Link(_("See the offer to your institution"), offer.get_absolute_url()))
     if policies.can_stop_pilot(actor, pilot):
@@ -81,7 +85,9 @@ def _list_next_steps(request: Request, course: Course) -> list[Link]:
 
 def read_proof(request: Request, work: PilotWork) -> dict[str, Any]:
     """Return the way from a prototype or a report back to its pilot, and whether it may prove a milestone."""
-    return {"back": link_work(work.pilot), "may_offer": policies.can_offer_proof(request.actor, work)}
+    may_offer = policies.can_offer_proof(request.actor, work)
+    obstacle = NO_MILESTONE if may_offer and not is_named_in_plans(request.actor) else ""
+    return {"back": link_work(work.pilot), "may_offer": may_offer, "no_milestone": obstacle}
 
 
 def read_handover(request: Request, handover: Handover) -> dict[str, Any]:

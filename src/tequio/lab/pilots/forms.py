@@ -23,7 +23,7 @@ from tequio.kit.text import split_points, tidy
 from tequio.lab.forms import WorkForm
 from tequio.lab.maps.models import Map
 from tequio.lab.pilots.models import WEB_ADDRESS, Handover, Pilot, Prototype
-from tequio.lab.pilots.queries.telling import milestones_to_join
+from tequio.lab.pilots.queries.telling import commitments_to_grow, milestones_to_join
 from tequio.lab.pilots.vocab import USUAL_CRITERIA, Answer
 from tequio.lab.queries import published_works
 from tequio.lab.vocab import LONGEST_LINE, LONGEST_SUMMARY, State
@@ -235,12 +235,11 @@ class NewMilestoneForm(_PromiseForm):
 
     def __init__(self, data: Any, *, handover: Handover, actor: Actor) -> None:
         super().__init__(data, initial={"title": handover.pilot.title})
-        found = plans.commitments_visible_to(actor).filter(plan__jurisdiction=handover.jurisdiction)
         why = _(
             "A published commitment cannot have new milestones: link the pilot to one it already has, or make a new "
             "commitment."
         )
-        self.fields["commitment"] = _ask_row(_("Commitment"), found.exclude(state=State.PUBLISHED), help_text=why)
+        self.fields["commitment"] = _ask_row(_("Commitment"), commitments_to_grow(handover, actor), help_text=why)
 
 
 class JoiningForm(RefusableForm):

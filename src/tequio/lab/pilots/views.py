@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
+from django.db.models import Exists
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext_lazy as _
@@ -18,7 +19,7 @@ from tequio.lab.pilots import actions, exports, forms, policies
 from tequio.lab.pilots.answering import link_work
 from tequio.lab.pilots.checks import check_evaluations_used
 from tequio.lab.pilots.models import Handover, Pilot, PilotReport, Prototype
-from tequio.lab.pilots.queries.telling import describe_proof
+from tequio.lab.pilots.queries.telling import commitments_to_grow, describe_proof, milestones_to_join
 from tequio.lab.queries import find_work
 from tequio.lab.vocab import State
 from tequio.people.queries import Request
@@ -32,6 +33,10 @@ _PLANNINGS: dict[str, tuple[Any, Any, Any]] = {
     "compromiso": (_("Make it a new commitment"), forms.NewCommitmentForm, actions.adopt_as_commitment),
     "hito": (_("Make it a new milestone"), forms.NewMilestoneForm, actions.adopt_as_milestone),
     "existente": (_("Link it to an existing milestone"), forms.JoiningForm, actions.adopt_in_milestone),
+}
+_LACKING = {
+    "hito": _("It cannot become a new milestone here: no commitment is in draft."),
+    "existente": _("It cannot be linked to a milestone: its institution has none that is unfinished."),
 }
 
 
@@ -114,15 +119,27 @@ def plan_handover(request: Request, public_id: str) -> HttpResponse:
     if way not in _PLANNINGS:
         raise Http404
     title, form, action = _PLANNINGS[way]
+    others = {name: one for name, one in _PLANNINGS.items() if name != way}
+    barred = [name for name in _list_barred(request, offer) if name != way]
     return answer_form(
         request,
         form(posted(request), handover=offer, actor=request.actor),
         partial(action, handover=offer),
         title=title,
         lede=_("Once it is public in a plan, the pilot's page shows whether it is being delivered. Other options:"),
-        links=[Link(one[0], f"{request.path}?como={name}") for name, one in _PLANNINGS.items() if name != way],
+        links=[Link(one[0], f"{request.path}?como={name}") for name, one in others.items() if name not in barred],
+        warnings=[Link(_LACKING[name], "") for name in barred],
         back=link_work(offer),
     )
+
+
+def _list_barred(request: Request, offer: Handover) -> list[str]:
+    """Return the ways into a plan that have nothing to choose from; one query."""
+    if request.method == "POST":
+        return []
+    choices = {"hito": commitments_to_grow(offer, request.actor), "existente": milestones_to_join(offer)}
+    found = Work.objects.filter(pk=offer.pk).values(**{name: Exists(rows) for name, rows in choices.items()})
+    return [name for row in found for name, has_some in row.items() if not has_some]
 
 
 @login_required

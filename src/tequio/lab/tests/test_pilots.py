@@ -30,6 +30,7 @@ from tequio.plans.tests import worlds as planned
 from tequio.tracking.evaluations.models import EvaluationRules
 from tequio.tracking.queries import bodies_of_milestone
 from tequio.tracking.tests import worlds as tracking
+from tequio.tracking.vocab import NO_MILESTONE
 
 AT = datetime(2023, 10, 2, 17, tzinfo=UTC)
 PROMISE = {"title": "Avisar en todo el estado", "ends_on": date(2024, 5, 31)}
@@ -304,3 +305,34 @@ def test_its_page_costs_the_same_however_many_prototypes():
         costs.append(len(asked))
 
     assert (shown.count("Aguaviso"), costs[2]) == (10, costs[1])
+
+
+@pytest.mark.slow
+def test_what_would_be_refused_is_said_in_place_of_its_link():
+    world = pilots.with_pilot(AT)
+    report = worlds.publish(world, AT, PilotReport, pilot=world.pilot, **pilots.RESULTS)
+    offers = ((world.pilot, world.coordination), (report, world.liaison))
+    links = (world.pilot.address("evaluate_pilot"), report.address("pilot_proof"))
+
+    def list_offered():
+        pages = [worlds.browse(who).get(thing.get_absolute_url()).text for thing, who in offers]
+        return [link in page for link, page in zip(links, pages, strict=True)]
+
+    assert list_offered() == [True, True]
+    type(world.jurisdiction).objects.update(unused_parts=["evaluations"])
+    type(world.lab).objects.update(state="withdrawn")
+
+    assert list_offered() == [False, False]
+    assert str(NO_MILESTONE) in read(report, world.liaison)
+
+
+@pytest.mark.slow
+def test_a_way_into_a_plan_that_has_nothing_to_choose_is_said_and_not_linked():
+    world = pilots.with_offer(AT)
+    reply(world)
+    type(world.lab).objects.update(state="published")
+
+    shown = worlds.browse(world.coordination).get(world.handover.address("plan_handover")).text
+
+    assert ("?como=hito" in shown, "ningún compromiso en borrador" in shown) == (False, True)
+    assert "?como=existente" in shown

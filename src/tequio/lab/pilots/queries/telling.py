@@ -26,8 +26,10 @@ from tequio.lab.programme.models import Programme
 from tequio.lab.queries import published_works
 from tequio.lab.vocab import State
 from tequio.people.models import Tenure
-from tequio.people.queries import Officer
-from tequio.plans.models import Commitment, Milestone
+from tequio.people.policies import coordinates
+from tequio.people.queries import Officer, institution_and_merged
+from tequio.plans.models import Commitment, Milestone, Party, Share
+from tequio.plans.queries import commitments_visible_to
 from tequio.tracking import queries as tracking
 from tequio.tracking.vocab import Status
 
@@ -76,6 +78,26 @@ def lead_to_lab(promise: Commitment | Milestone, _actor: Actor, _at: datetime) -
         elif became == promise.urn or (milestone and promise is whole):
             cards.append(Aspect(_("It takes up a pilot of the lab"), title, url))
     return cards
+
+
+def is_named_in_plans(actor: Actor) -> bool:
+    """Tell whether some public commitment concerns an office; one query. Without any, it can prove no milestone."""
+    if not isinstance(actor, Officer):
+        return False
+    own, place = Q(institution__in=institution_and_merged(actor.institution_id)), actor.jurisdiction_id
+    shares = Share.objects.filter(own | Q(institution=None, jurisdiction=place))
+    named = Q(commitment__in=Party.objects.filter(own).values("commitment")) | Q(
+        commitment__in=shares.values("commitment")
+    )
+    if coordinates(actor, place):
+        named |= Q(commitment__plan__jurisdiction=place)
+    return tracking.public_milestones().filter(named).exists()
+
+
+def commitments_to_grow(handover: Handover, actor: Actor) -> QuerySet[Commitment]:
+    """Return the commitments that can take a hand-over as a new milestone: those that are not published."""
+    found = commitments_visible_to(actor).filter(plan__jurisdiction=handover.jurisdiction_id)
+    return found.exclude(state=State.PUBLISHED)
 
 
 def milestones_to_join(handover: Handover) -> QuerySet[Milestone]:
