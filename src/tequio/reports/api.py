@@ -12,7 +12,7 @@ from ninja import Field, Query, Router, Schema
 from tequio.record import queries as record
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Edition, Report
-from tequio.reports.queries.reports import published_editions, withdrawn_reports
+from tequio.reports.queries.reports import ever_withdrawn_reports, published_editions
 from tequio.web import api
 from tequio.web.api.lists import add_list
 
@@ -40,6 +40,7 @@ class WithdrawnReportOut(api.Thing):
     title: str = Field(description="Its last title")
     version: int = Field(description="The number of its last version")
     reason: str = Field(description="Why it was withdrawn")
+    is_taken_back: bool = Field(False, description="Whether it was published again, as the next version")
 
 
 class ReportVersions(api.Paging):
@@ -68,8 +69,10 @@ def list_report_versions(request: HttpRequest, response: HttpResponse, asked: Qu
     url_name="withdrawn-reports",
 )
 def list_withdrawn_reports(request: HttpRequest, response: HttpResponse, asked: Query[api.Paging]) -> Any:
-    """List the reports that were withdrawn, each with its title and the reason."""
-    return api.page_by_id(request, response, withdrawn_reports(), asked, lambda rows: _describe_gone(request, rows))
+    """List each withdrawal of a report, with its title and the reason; also those that were taken back."""
+    return api.page_by_id(
+        request, response, ever_withdrawn_reports(), asked, lambda rows: _describe_gone(request, rows)
+    )
 
 
 def _describe_editions(request: HttpRequest, rows: Sequence[Edition]) -> list[ReportVersionOut]:
@@ -91,8 +94,7 @@ def _describe_editions(request: HttpRequest, rows: Sequence[Edition]) -> list[Re
 def _describe_gone(request: HttpRequest, rows: Sequence[Report]) -> list[WithdrawnReportOut]:
     told = api.newest_by_subject(request, record.newest_of(one.urn for one in rows))
     return [
-        WithdrawnReportOut(
-            **api.thing_fields(request, one, told), title=one.title, version=one.version, reason=one.reason
-        )
+        WithdrawnReportOut(**api.thing_fields(request, one, told), **gone, is_taken_back=gone["version"] < one.version)
         for one in rows
+        for gone in one.withdrawals
     ]

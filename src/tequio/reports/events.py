@@ -34,10 +34,18 @@ class ReportDeleted(Trace):
     sentence = _("%(actor)s deleted the draft of a report.")
 
 
+class ReportErased(Trace):
+    """What was kept of a withdrawn report was erased."""
+
+    name = "reports.report-erased"
+    sentence = _("%(actor)s erased a report that was withdrawn.")
+
+
 class ReportPublished(Fact):
     """A version of a report is public, as long as the commitment or the plan that it stands `under`, if any.
 
     `why` is the SHA-256 of its reason, which the first lacks.
+    One that `corrects` a withdrawal brings all versions back.
     """
 
     name = "reports.report-published"

@@ -28,7 +28,7 @@ from tequio.reports.imports import Change
 from tequio.reports.models import Draft, Edition, Report
 from tequio.reports.queries.documents import mark_draft
 from tequio.reports.queries.passages import Chapter, mark_figures, mark_text, read_words
-from tequio.reports.queries.reports import all_reports, offer_own_subjects, written_by
+from tequio.reports.queries.reports import all_reports, offer_milestones, offer_own_subjects, written_by
 from tequio.reports.vocab import ABOUT, LONGEST_LINE, Kind
 from tequio.tracking.vocab import NO_MILESTONE
 from tequio.web.downloads import TYPES
@@ -225,10 +225,8 @@ class ProofForm(RefusableForm):
     def __init__(self, data: Any, *, edition: Edition, actor: Actor) -> None:
         report = edition.report
         super().__init__(data, initial={"milestone": report.milestone and report.milestone.public_id})
-        offered = offer_own_subjects("milestone", report.jurisdiction, actor)
-        offered = offered.filter(commitment=report.commitment) if report.commitment else offered
         self.edition = edition
-        self.milestones = {one.public_id: one for one in offered}
+        self.milestones = {one.public_id: one for one in offer_milestones(report, actor)}
         self.obstacle = "" if self.milestones else NO_MILESTONE
         choices = _offer_things(list(self.milestones.values()))
         self.fields["milestone"] = forms.ChoiceField(label=_("Milestone"), choices=choices)

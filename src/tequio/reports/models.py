@@ -8,10 +8,12 @@ from typing import Any
 
 from django.db import models
 from django.urls import reverse
+from django.utils.translation import gettext as _
 
 from tequio.diagnostics.models import Diagnosis
 from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.kit.days import write_digits
+from tequio.kit.policy import Decision, no
 from tequio.kit.route import make_slug
 from tequio.people.models import Institution, Publishable
 from tequio.plans.models import ActionPlan, Commitment, Milestone
@@ -59,6 +61,9 @@ class Report(Details, Publishable):
     last_on = models.DateField(null=True, blank=True)
     version = models.PositiveSmallIntegerField(default=0)
     issued_on = models.DateField(null=True, blank=True)
+    is_kept = models.BooleanField(default=False)  # withdrawn and not erased, so it can be published again
+    # Each withdrawal that was taken back, as its fact cites it: [{version, title, reason}].
+    returns = models.JSONField(default=list, blank=True)
 
     class Meta:
         ordering = ["-pk"]
@@ -74,6 +79,18 @@ class Report(Details, Publishable):
     def edit_link(self) -> Link:
         """The page where it is changed; its own once it was withdrawn."""
         return Link(self.title, self.get_absolute_url() if self.is_withdrawn else self.draft_url)
+
+    @property
+    def is_changeable(self) -> Decision:
+        if self.is_kept:
+            return no(_("This was withdrawn: first publish it again, with a reason."))
+        return super().is_changeable
+
+    @property
+    def withdrawals(self) -> list[dict[str, Any]]:
+        """Each time that it was withdrawn, the oldest first."""
+        last = {"version": self.version, "title": self.title, "reason": self.reason}
+        return [*self.returns, last] if self.is_withdrawn else list(self.returns)
 
     @property
     def slug(self) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterable, Iterator
 from typing import Any
 
-from django.db.models import Q, QuerySet
+from django.db.models import Exists, Q, QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics.models import Diagnosis
@@ -47,6 +47,11 @@ def published_reports() -> QuerySet[Report]:
 def withdrawn_reports() -> QuerySet[Report]:
     """Return those of which everybody reads why they went."""
     return all_reports().filter(_IN_SIGHT, state=Publicity.WITHDRAWN)
+
+
+def ever_withdrawn_reports() -> QuerySet[Report]:
+    """Return those, and the ones that came back."""
+    return all_reports().filter(Q(state=Publicity.WITHDRAWN) | ~Q(returns=[]), _IN_SIGHT)
 
 
 def published_editions() -> QuerySet[Edition]:
@@ -104,6 +109,19 @@ def offer_own_subjects(about: str, place: Jurisdiction, actor: Actor) -> QuerySe
     if about == "institution" and isinstance(actor, Officer):
         return offered.filter(pk=actor.institution_id)
     return offered.none()
+
+
+def list_lacking(abouts: Iterable[str], place: Jurisdiction, actor: Actor) -> set[str]:
+    """Return the kinds of thing of which an actor has none to write about; one query."""
+    asked = {f"has_{one}": Exists(offer_own_subjects(one, place, actor)) for one in abouts}
+    found = Jurisdiction.objects.filter(pk=place.pk).values(**asked).get() if asked else {}
+    return {name.removeprefix("has_") for name, is_there in found.items() if not is_there}
+
+
+def offer_milestones(report: Report, actor: Actor) -> QuerySet[Milestone]:
+    """Return the milestones for which an actor may hand a report in as evidence."""
+    offered = offer_own_subjects("milestone", report.jurisdiction, actor)
+    return offered.filter(commitment=report.commitment_id) if report.commitment_id else offered
 
 
 @resolves_only("report")

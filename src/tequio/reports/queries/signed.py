@@ -26,13 +26,21 @@ class Signed:
     newest: int = 0
     withdrawal: Mapping[str, Any] | None = None
     withdrawn_on: date | None = None
+    # What the withdrawal took from the public, and the id of its entry.
+    taken: dict[int, str] = field(default_factory=dict)
+    taken_by: str | None = None
 
     def read_editions(self, *numbers: int) -> dict[int, Edition]:
         """Return those of some versions that are kept as they were signed, by number."""
-        if self.report.state != Publicity.PUBLISHED:
-            return {}
-        kept = self.report.editions.filter(number__in=self.texts.keys() & numbers)
-        return {one.number: one for one in kept if sha256(one.text.encode()).hexdigest() == self.texts[one.number]}
+        return self._read_as_signed(self.texts, *numbers) if self.report.state == Publicity.PUBLISHED else {}
+
+    def read_taken(self) -> Edition | None:
+        """Return the newest version of a withdrawn report, if it is kept as it was signed."""
+        return self._read_as_signed(self.taken, self.newest).get(self.newest)
+
+    def _read_as_signed(self, texts: Mapping[int, str], *numbers: int) -> dict[int, Edition]:
+        kept = self.report.editions.filter(number__in=texts.keys() & numbers)
+        return {one.number: one for one in kept if sha256(one.text.encode()).hexdigest() == texts[one.number]}
 
     @property
     def reason(self) -> str:
@@ -54,9 +62,13 @@ def read_signed(report: Report) -> Signed:
     signed = Signed(report)
     for fact in read_history(report.urn)[0] if report.is_public else ():
         if fact.type == ReportPublished.name:
+            if fact.corrects and fact.corrects == signed.taken_by:
+                signed.texts = signed.taken
+            signed.taken, signed.taken_by = {}, None
             signed.texts.setdefault(fact.data["number"], fact.data["text"])
             signed.newest, signed.withdrawal = max(signed.texts), None
         elif fact.type == ReportWithdrawn.name:
+            signed.taken, signed.taken_by = signed.texts, str(fact.id)
             signed.texts, signed.withdrawal = {}, fact.data
             signed.withdrawn_on = report.jurisdiction.day_of(datetime.fromisoformat(fact.at))
     return signed

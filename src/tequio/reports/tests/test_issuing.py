@@ -162,3 +162,17 @@ def test_is_listed_in_files_with_its_page_and_the_words_of_its_codes(
     row = dict(zip(*book.worksheets[0].values, strict=True))
     assert {"Informe final de un compromiso", "final", "Español", "es-mx"} <= set(row.values())
     assert row["Página"].endswith(report.get_absolute_url())
+
+
+@pytest.mark.postgres
+def test_says_why_in_place_of_a_link_that_leads_nowhere(small: SimpleNamespace, report: Report, client: Client) -> None:
+    client.force_login(small.coordination.user)
+    offer, begin = f"/nl/informes/{report.public_id}/evidencia/", "/nl/informes/nuevo/small/"
+    pages = (report.get_absolute_url(), "/nl/informes/nuevo/")
+    assert [link in client.get(page).text for link, page in zip((offer, begin), pages, strict=True)] == [True, True]
+
+    small.plan.commitments.update(state="withdrawn")
+
+    first, second = (client.get(one).text for one in pages)
+    assert (offer in first, "No hay ningún paso" in first) == (False, True)
+    assert (begin in second, "todavía no hay nada público" in second) == (False, True)

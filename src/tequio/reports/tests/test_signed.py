@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from types import SimpleNamespace
+from typing import Any
 
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
@@ -12,11 +13,13 @@ from django.test import Client
 from tequio.files import actions as files
 from tequio.files.models import File
 from tequio.files.tests.makers import picture
+from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
+from tequio.kit.policy import Refused
 from tequio.plans.actions import withdraw_commitment
 from tequio.plans.tests.worlds import milestone
 from tequio.reports import actions, exports
-from tequio.reports.models import Edition, Report
+from tequio.reports.models import Draft, Edition, Report
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.tests import worlds
 from tequio.tracking.tests import worlds as tracking
@@ -209,3 +212,49 @@ def test_is_not_needed_to_bring_back_a_photograph_that_was_cleaned_again(
 
     assert actions.renew_report(report=pictured, actor=small.coordination, at=at)
     assert count_photos(worlds.publish(small, pictured, at, "Otra copia de la fotografía.")) == 2
+
+
+@pytest.mark.slow
+def test_brings_back_all_versions_of_one_that_was_withdrawn_by_mistake_and_not_its_draft(
+    small: SimpleNamespace, report: Report, client: Client, at: datetime
+) -> None:
+    worlds.write(small, report, at, opening="Son 13.")
+    page, leave, back = report.get_absolute_url(), report.get_step_url("withdraw"), report.get_step_url("publish")
+    client.force_login(small.coordination.user)
+    with clock.frozen(at):
+        client.post(leave, {"reason": "Se repetía."})
+        assert [back in one.get(page).text for one in (client, Client())] == [True, False]
+        assert [client.get(one).status_code for one in (version(report, 2, ".json"), report.draft_url)] == [404, 403]
+        sent = ({}, {"reason": "Era otro."}, {"reason": "Era otro."})
+        assert [client.post(back, one).status_code for one in sent] == [422, 302, 302]
+
+        shown = Client().get(page).text
+        assert all(one in shown for one in ("Son 12.", "Se repetía.", "Era otro."))
+        assert (WARNING in shown, "Son 11." in Client().get(version(report, 1)).text) == (False, True)
+        assert "Son 13." in client.get(report.draft_url).text
+        client.post(leave, {"reason": "Ahora sí."})
+
+    assert list_items(client, "withdrawn-reports", "version", "reason", "is_taken_back") == [
+        (2, "Se repetía.", True),
+        (3, "Ahora sí.", False),
+    ]
+
+
+@pytest.mark.slow
+def test_offers_no_return_of_what_was_reworded_meanwhile_or_erased(
+    small: SimpleNamespace, report: Report, client: Client, at: datetime
+) -> None:
+    by: dict[str, Any] = {"item": report, "reason": "Se repetía.", "actor": small.coordination, "at": at}
+    actions.WORKFLOW.withdraw(**by, erase=False)
+    reword(report, 2)
+    client.force_login(small.coordination.user)
+
+    shown = client.get(report.get_absolute_url()).text
+    assert (report.get_step_url("publish") in shown, report.get_step_url("delete") in shown) == (False, True)
+    with pytest.raises(Refused):
+        actions.WORKFLOW.restore(**by)
+    assert "2 versiones" in client.get(report.get_step_url("delete")).text
+    client.post(report.get_step_url("delete"))
+
+    assert (Edition.objects.count(), Draft.objects.count()) == (0, 0)
+    assert client.post(report.get_step_url("publish"), {"reason": "Vuelve."}).status_code == 403

@@ -68,7 +68,7 @@ def test_shows_the_details_of_its_newest_version(small: SimpleNamespace, by: Any
         actions.publish_report(reason="Errata.", **by)
     keys = [small.jurisdiction.slug, report.public_id]
     assert_barred(small.coordination, reverse("reports:publish", args=keys), "data have changed")
-    with patch.object(forms, "offer_own_subjects", return_value=Milestone.objects.none()):
+    with patch.object(forms, "offer_milestones", return_value=Milestone.objects.none()):
         assert_barred(small.coordination, reverse("reports:offer", args=keys), "No milestone of a published")
     assert [actions.renew_report(**by | {"at": at + n * DAY}) for n in (1, 2)] == [True, False]
     assert read_fields(report, "title data_on") == ("a" * 300, TODAY)

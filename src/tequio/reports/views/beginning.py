@@ -6,6 +6,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
+from django.db.models import Q
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
@@ -18,9 +19,9 @@ from tequio.people.vocab import Publicity
 from tequio.reports import actions, forms, policies, tasks
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Report
-from tequio.reports.queries.reports import all_reports, written_by
+from tequio.reports.queries.reports import all_reports, list_lacking, written_by
 from tequio.reports.views.finding import back_to_draft, find_own_report
-from tequio.reports.vocab import KINDS
+from tequio.reports.vocab import ABOUT, KINDS
 from tequio.web.forms import posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
@@ -34,8 +35,18 @@ def choose_kind(request: Request) -> HttpResponse:
     actor, place = request.actor, request.jurisdiction
     require(policies.can_write_reports(actor, place))
     kinds = [one for one in KINDS.values() if policies.can_choose_kind(actor, place, one)]
-    drafts = all_reports().filter(written_by(actor, place), state=Publicity.DRAFT)
-    return page(request, "reports/choose.html", kinds=kinds, drafts=drafts, all_reports=REPORTS.link(request))
+    own = all_reports().filter(written_by(actor, place), Q(state=Publicity.DRAFT) | Q(is_kept=True))
+    drafts, kept = [one for one in own if not one.is_kept], [one for one in own if one.is_kept]
+    lacking = list_lacking({one.about for one in kinds} & ABOUT.keys(), place, actor)
+    return page(
+        request,
+        "reports/choose.html",
+        kinds=kinds,
+        lacking=lacking,
+        drafts=drafts,
+        kept=kept,
+        all_reports=REPORTS.link(request),
+    )
 
 
 @login_required

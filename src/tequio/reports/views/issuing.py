@@ -11,8 +11,10 @@ from django.shortcuts import redirect
 from django.utils.translation import gettext as _
 
 from tequio.kit.clock import now
+from tequio.kit.policy import require
+from tequio.kit.text import tidy
 from tequio.people.queries import Request
-from tequio.reports import actions, forms
+from tequio.reports import actions, forms, policies
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Report
 from tequio.reports.queries.documents import is_news
@@ -30,8 +32,11 @@ PAGES = WorkflowPages(actions.WORKFLOW, find_report, lambda request, public_id: 
 
 @login_required
 def publish_report(request: Request, public_id: str) -> HttpResponse:
-    """Publish the draft as the next version."""
-    report = find_own_report(request, public_id)
+    """Publish the draft as the next version; or again what was withdrawn."""
+    report = find_report(request, public_id)
+    if report.is_withdrawn or _is_return_repeated(request, report):
+        return PAGES.publish(request, public_id)
+    require(policies.can_write_report(request.actor, report))
     seen, confirm_version = request.GET.get("visto", ""), partial(_confirm_version, request, report)
     if request.method == "POST" and not is_news(report.draft, find_edition(report)):  # a second click has no reason
         return confirm_version(report)
@@ -46,6 +51,13 @@ def publish_report(request: Request, public_id: str) -> HttpResponse:
         back=back_to_draft(report),
         then=confirm_version,
     )
+
+
+def _is_return_repeated(request: Request, report: Report) -> bool:
+    """Tell whether the form that brought it back is sent once more: that must not publish its draft."""
+    typed, last = tidy(request.POST.get("reason", "")), report.returns[-1:]
+    is_newest = bool(last) and last[0]["version"] == report.version - 1
+    return is_newest and "visto" not in request.GET and bool(typed) and report.reason.endswith(typed)
 
 
 def _confirm_version(request: Request, before: Report, saved: Report) -> HttpResponse:

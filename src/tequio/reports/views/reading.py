@@ -15,11 +15,13 @@ from tequio.reports import policies
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Edition, Report
 from tequio.reports.queries.documents import name_licence, say_stamp, say_version
-from tequio.reports.queries.reports import find_edition
+from tequio.reports.queries.reports import find_edition, offer_milestones
 from tequio.reports.queries.showing import show_parts
 from tequio.reports.queries.signed import read_signed
 from tequio.reports.views.files import answer_document
 from tequio.reports.views.finding import find_report
+from tequio.reports.views.issuing import PAGES
+from tequio.tracking.vocab import NO_MILESTONE
 from tequio.web.downloads import answer_file
 from tequio.web.page import canonical, page
 
@@ -73,13 +75,15 @@ def _show_edition(request: Request, report: Report, number: int | None = None) -
     told |= {"all_reports": REPORTS.link(request), "mark": record.about(report.urn)}
     told["may_write"] = policies.can_write_report(request.actor, report)
     if not told["edition"]:
-        return page(request, "reports/unread.html", **told)
+        buttons = PAGES.offer(request, report) if report.is_withdrawn else None
+        return page(request, "reports/unread.html", **told, buttons=buttons)
     document = told["edition"].document
     return page(
         request,
         "reports/report.html",
         **told,
         document=document,
+        no_milestone=told["may_write"] and not offer_milestones(report, request.actor).exists() and NO_MILESTONE,
         parts=show_parts(document),
         stamp=f"{say_version(document)} {say_stamp(document)}",
         licence=name_licence(document),

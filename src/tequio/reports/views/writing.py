@@ -61,6 +61,7 @@ def _review_draft(draft: Draft) -> dict[str, Any]:
         "unprintable": find_unprintable(draft.title + "".join(part["heading"] + part["words"] for part in parts)),
         "strays": passages.list_strays(draft),
         "is_news": is_news(draft, find_edition(draft.report)),
+        "is_empty": not write_document(draft)["parts"],
         "seen": mark_draft(draft),
     }
 
