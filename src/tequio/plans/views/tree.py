@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from functools import partial
 from typing import Any
 
 from django.contrib import messages
@@ -20,14 +19,14 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import no, require
 from tequio.kit.text import tidy
 from tequio.people.queries import Request
-from tequio.plans import actions, checks, policies
+from tequio.plans import actions, checks, policies, queries
 from tequio.plans.forms.fields import ReasonForm
 from tequio.plans.forms.steps import StepTable
 from tequio.plans.forms.tree import FORMS, KINDS, NodeForm, build_lists, fingerprint_node
 from tequio.plans.models import Commitment
 from tequio.plans.views.amendments import amend_url
 from tequio.plans.views.asked import directory_of, editable_commitment
-from tequio.plans.vocab import AmendmentKind
+from tequio.plans.vocab import AmendmentKind, State
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import page
 
@@ -245,15 +244,29 @@ def _list_branches(found: Commitment, actor: Actor) -> list[dict[str, Any]]:
     ]
     asks = found.template.section("key_actions") is not None
     shown = [one for one in kinds if one[2] or one[0] != "accion" or asks]
-    closed, kept = _WEIGHED if policies.is_frozen(found) else (), []
-    if found.is_published:
-        prefetch_related_objects([found], "shares__milestones")
-        may_drop = partial(policies.can_amend_commitment, actor, found, AmendmentKind.DROP)
-        closed, kept = ("accion",), [leaf for leaf in found.milestones.all() if not may_drop(leaf)]
+    closed = ("accion",) if found.is_published else _WEIGHED if policies.is_frozen(found) else ()
+    kept = _say_why_kept(found, actor)
     return [
-        {"kind": kind, "title": title, "rows": list(rows), "is_closed": kind in closed, "kept": kept}
+        {"kind": kind, "title": title, "rows": [(row, kept.get(row)) for row in rows], "is_closed": kind in closed}
         for kind, title, rows in shown
     ]
+
+
+def _say_why_kept(found: Commitment, actor: Actor) -> dict[Any, Any]:
+    """Return the rows of a tree that cannot be removed, each with the reason."""
+    leaves = found.milestones.all()
+    held = {leaf.objective_id for leaf in leaves} | {leaf.group.objective_id for leaf in leaves if leaf.group}
+    kept: dict[Any, Any] = {
+        one: _("Move or remove its milestones first.") for one in found.objectives.all() if one.pk in held
+    }
+    if found.is_published:
+        prefetch_related_objects([found], "shares__milestones")
+        kept |= {leaf: policies.can_amend_commitment(actor, found, AmendmentKind.DROP, leaf).reason for leaf in leaves}
+    elif found.state == State.WITHDRAWN:
+        said = _("It cannot be removed because something was reported about it. Correct its text instead.")
+        for leaf in queries.list_reported_on(found):
+            kept |= {leaf: said, leaf.key_action: said}
+    return kept
 
 
 def _find_node(found: Commitment, kind: str, pk: str) -> Any:

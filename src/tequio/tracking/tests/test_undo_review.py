@@ -74,7 +74,7 @@ def test_a_number_is_proven_by_what_stays_accepted(world, at) -> None:
     assert worlds.standing(leaf).accepted_value == 10
 
 
-def test_only_who_reviewed_undoes_and_not_over_a_question_or_a_successor(world, at) -> None:
+def test_only_who_reviewed_undoes_and_not_over_a_question_or_a_successor(world, client_of, at) -> None:
     accepted, returned = (worlds.hand_in(world.leaf, world.liaison, at) for _ in range(2))
     worlds.accept(accepted, world.coordination, at)
     worlds.give_back(returned, world.coordination, at)
@@ -88,6 +88,8 @@ def test_only_who_reviewed_undoes_and_not_over_a_question_or_a_successor(world, 
         undo(world, accepted, at)
     with pytest.raises(Denied, match="en su lugar"):
         undo(world, returned, at)
+    shown = client_of(world.coordination).get(world.leaf.get_absolute_url()).text
+    assert [one in shown for one in ("deshacer-revision", "espera respuesta", "en su lugar")] == [False, True, True]
 
 
 def test_the_review_of_an_indicator_is_undone(world, client_of, client, at) -> None:

@@ -8,11 +8,13 @@ from types import SimpleNamespace
 import pytest
 from django.test import Client
 from django.urls import reverse
+from django.utils.translation import gettext
 
 from tequio.plans import actions
 from tequio.plans.models import Milestone
 from tequio.plans.tests import worlds
 from tequio.record import queries as record
+from tequio.tracking.tests import worlds as followed
 
 
 @pytest.fixture
@@ -58,3 +60,19 @@ def test_nothing_is_said_of_a_draft_or_while_its_plan_is_not_public(world: Simpl
     actions.withdraw_plan(plan=world.plan, reason="Se rehace.", **world.by)
 
     assert client.get(world.lab.get_absolute_url()).status_code == 404
+
+
+@pytest.mark.postgres
+def test_its_tree_says_why_a_row_cannot_be_removed(db: None, at: datetime, client: Client) -> None:
+    world = followed.nuevo_leon(at)
+    reported, silent = worlds.milestone(world.lab, "Convenios"), worlds.milestone(world.lab, "Informe")
+    followed.report(reported, "in-progress", world.liaison, at)
+    actions.withdraw_commitment(commitment=world.lab, reason="Se rehace.", actor=world.coordination, at=at)
+    client.force_login(world.coordination.user)
+
+    shown = client.get(reverse("plans:tree", args=["nl", world.lab.public_id])).text
+
+    tails = (f"hito/{silent.pk}", f"hito/{reported.pk}", f"objetivo/{silent.objective_id or silent.group.objective_id}")
+    assert [f"{tail}/quitar/" in shown for tail in tails] == [True, False, False]
+    assert gettext("Move or remove its milestones first.") in shown
+    assert gettext("It cannot be removed because something was reported about it. Correct its text instead.") in shown

@@ -8,6 +8,7 @@ from functools import partial
 from typing import Any
 
 from django.contrib import messages
+from django.db.models import prefetch_related_objects
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.html import format_html
@@ -23,7 +24,7 @@ from tequio.files import actions as files
 from tequio.files import queries as stored
 from tequio.kit import clock
 from tequio.kit.actor import Actor
-from tequio.kit.policy import Refused, require
+from tequio.kit.policy import Decision, Refused, require
 from tequio.people.models import Office
 from tequio.people.queries import Officer, Request
 from tequio.plans import policies as plan_policies
@@ -212,6 +213,7 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
         "talk": contributions.talk_of(milestone.urn) if queries.is_public(milestone.commitment) else None,
         "mark": record.about(milestone.commitment.urn),
     }
+    context["undoings"] = _judge_undoings(request.actor, milestone, [one[0] for one in context["pieces"]])
     if may_report and isinstance(request.actor, Officer):
         context |= _reporting_forms(milestone, row, request.actor, [one[0].evidence for one in context["pieces"]])
     return page(request, "tracking/milestone.html", **(context | bound))
@@ -283,6 +285,16 @@ def _pieces_with_forms(
     own = queries.own_pieces(request.actor, milestone) if reviewers else set()
     pieces = [(one, one.evidence.pk) for one in queries.pieces_of(milestone, request.actor)]
     return [(one, _review_form(one, bound), reviewers.get(key), key in own) for one, key in pieces]
+
+
+def _judge_undoings(actor: Actor, milestone: Milestone, rows: list[queries.PieceRow]) -> dict[int, Decision]:
+    """Tell, of each piece that an office's own institution reviewed, whether it can undo that, or why not."""
+    body = actor.institution_id if isinstance(actor, Officer) else None
+    pieces = [one.evidence for one in rows if one.review and one.review.office.institution.current_id == body]
+    prefetch_related_objects(pieces, "successors")
+    for one in pieces:
+        one.milestone = milestone
+    return {one.pk: policies.can_undo_review(actor, one) for one in pieces}
 
 
 def _name_reporters(request: Request, row: queries.LeafRow) -> list[str]:

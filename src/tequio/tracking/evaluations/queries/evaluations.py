@@ -118,7 +118,7 @@ def evaluators_of(evaluation: Evaluation) -> QuerySet[Evaluator]:
 
 def sectors_heard(evaluation: Evaluation) -> set[str]:
     """Return the sectors that have evaluated."""
-    return set(evaluation.evaluators.values_list("sector", flat=True))
+    return {one.sector for one in evaluation.evaluators.all()}
 
 
 def report_of(evaluation: Evaluation) -> Report:

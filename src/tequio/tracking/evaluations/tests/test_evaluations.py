@@ -56,6 +56,12 @@ def drafted(world: SimpleNamespace, at: datetime) -> Evaluation:
     )
 
 
+def read_as_coordination(world: SimpleNamespace) -> str:
+    client = Client()
+    client.force_login(world.coordination.user)
+    return client.get(world.evaluation.get_absolute_url()).text
+
+
 def score(world: SimpleNamespace, by: Any, at: datetime, *given: int, comment: str = "") -> Any:
     said = {order: (value, "") for order, value in enumerate(given, start=1)}
     return actions.score_evaluation(evaluation=world.evaluation, scores=said, comment=comment, actor=by, at=at)
@@ -98,6 +104,8 @@ def test_two_sectors_are_too_few_and_the_reason_is_told(world: SimpleNamespace, 
 
     assert not Evaluation.objects.get(pk=world.evaluation.pk).is_published
     assert_barred(world.coordination, f"{world.evaluation.get_absolute_url()}publicar/", "3 or more are needed")
+    shown = read_as_coordination(world)
+    assert ("/publicar/" in shown, "Solo han evaluado 2 sectores" in shown) == (False, True)
 
 
 def test_a_place_that_asks_for_two_sectors_publishes_with_two(world: SimpleNamespace, that_day: datetime) -> None:
@@ -108,6 +116,7 @@ def test_a_place_that_asks_for_two_sectors_publishes_with_two(world: SimpleNames
     score(world, world.other_liaison, that_day, 4, 5)
     score(world, world.monitoring, that_day, 4, 4)
 
+    assert "/publicar/" in read_as_coordination(world)
     assert actions.publish_evaluation(evaluation=world.evaluation, findings="Sirve.", **by).is_published
 
 

@@ -32,7 +32,7 @@ from tequio.tracking.evaluations.forms import (
     ScoresForm,
     criteria_form,
 )
-from tequio.tracking.evaluations.models import Evaluation, Evaluator
+from tequio.tracking.evaluations.models import Evaluation, EvaluationRules, Evaluator
 from tequio.tracking.evaluations.queries.obstacles import count_sectors
 from tequio.tracking.queries import answered_by
 from tequio.tracking.views.asked import commitment_of
@@ -76,9 +76,9 @@ def evaluation(request: Request, public_id: str, slug: str, evaluation_id: str) 
         criteria=list(held.criteria.all()),
         evaluators=report.evaluators if report else held.evaluators.all(),
         attach=attach,
-        rules=queries.evaluation_rules_of(request.jurisdiction),
+        rules=(rules := queries.evaluation_rules_of(request.jurisdiction)),
         buttons=PAGES.offer(request, held),
-        may=_allowed_steps(request, held),
+        may=_allowed_steps(request, held, rules),
         why_not=_refusal_to_score(request, held),
         mark=record.about(held.commitment.urn),
     )
@@ -215,13 +215,16 @@ def _evaluation_forms(request: Request, held: Evaluation | None = None) -> tuple
     return EvaluationForm(data, evaluation=held), criteria_form(data, held, rules)
 
 
-def _allowed_steps(request: Request, held: Evaluation) -> dict[str, bool]:
-    """Say what an actor may do with an evaluation, for its buttons."""
+def _allowed_steps(request: Request, held: Evaluation, rules: EvaluationRules) -> dict[str, object]:
+    """Say what an actor may do with an evaluation, for its buttons, and what stands in the way of its report."""
     actor = request.actor
+    may_publish = bool(policies.can_publish_evaluation(actor, held))
+    obstacle = read_obstacle(request, lambda: count_sectors(held, rules)) if may_publish else ""
     return {
         "score": bool(policies.can_score_evaluation(actor, held)),
         "copy": bool(policies.can_copy_scores(actor, held)),
-        "publish": bool(policies.can_publish_evaluation(actor, held)),
+        "publish": may_publish and not obstacle,
+        "obstacle": obstacle,
     }
 
 
