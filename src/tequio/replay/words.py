@@ -17,7 +17,7 @@ _JSON = ("{", "[")
 # By list: what it holds, and what one of its rows is called.
 _LISTS = {
     "allies": (_("allies"), _("ally “%(name)s”")),
-    "amendment-rules": (_("rules of who approves amendments"), _("rule of who approves amendments in “%(name)s”")),
+    "amendment-rules": (_("rules of amendments"), _("rule of amendments in “%(name)s”")),
     "answers": (_("answers"), _("answer to “%(name)s”")),
     "appearances": (_("appearances in the media"), _("appearance “%(name)s”")),
     "applications": (_("applications to calls"), _("application “%(name)s”")),
@@ -118,7 +118,7 @@ _LISTS = {
     "reviews": (_("public reviews"), _("public review of “%(name)s”")),
     "sessions": (_("sessions"), _("session “%(name)s”")),
     "strategies": (_("strategies of repositories"), _("strategy “%(name)s”")),
-    "undone-reviews": (_("undone reviews of evidence"), _("undone review of evidence of “%(name)s”")),
+    "undone-reviews": (_("undone reviews"), _("undone review in “%(name)s”")),
     "versions": (_("published versions"), _("published version of “%(name)s”")),
     "wants": (_("requests for data"), _("request for data “%(name)s”")),
 }
@@ -137,8 +137,8 @@ _FIELDS = {
     "is_owed": _("whether it is owed"),
     "corrections": _("corrections"),
     "rule": _("who approves an amendment"),
-    "shortenings": _("times that it was shortened"),
-    "was_due": _("last day before an amendment gave it more time"),
+    "shortenings": _("shortenings"),
+    "was_due": _("its earlier last day"),
     "was_late": _("whether it was overdue when it was amended"),
     "was_pending": _("whether it was pending when it was dropped"),
     "answer_by": _("last day to answer"),

@@ -205,7 +205,7 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
         "row": row,
         **_tell_who_says_what(row),
         "part": [] if may_report else _name_reporters(request, row),
-        "pieces": _pieces_with_forms(request, milestone, at, bound),
+        **_offer_pieces(request, milestone, at, bound),
         "history": queries.history_of(milestone),
         "means": milestone.means.all(),
         "aspects": queries.aspects_of_milestone(milestone, request.actor, at),
@@ -213,7 +213,6 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
         "talk": contributions.talk_of(milestone.urn) if queries.is_public(milestone.commitment) else None,
         "mark": record.about(milestone.commitment.urn),
     }
-    context["undoings"] = _judge_undoings(request.actor, milestone, [one[0] for one in context["pieces"]])
     if may_report and isinstance(request.actor, Officer):
         context |= _reporting_forms(milestone, row, request.actor, [one[0].evidence for one in context["pieces"]])
     return page(request, "tracking/milestone.html", **(context | bound))
@@ -285,6 +284,11 @@ def _pieces_with_forms(
     own = queries.own_pieces(request.actor, milestone) if reviewers else set()
     pieces = [(one, one.evidence.pk) for one in queries.pieces_of(milestone, request.actor)]
     return [(one, _review_form(one, bound), reviewers.get(key), key in own) for one, key in pieces]
+
+
+def _offer_pieces(request: Request, milestone: Milestone, at: datetime, bound: dict[str, Any]) -> dict[str, Any]:
+    pieces = _pieces_with_forms(request, milestone, at, bound)
+    return {"pieces": pieces, "undoings": _judge_undoings(request.actor, milestone, [one[0] for one in pieces])}
 
 
 def _judge_undoings(actor: Actor, milestone: Milestone, rows: list[queries.PieceRow]) -> dict[int, Decision]:
