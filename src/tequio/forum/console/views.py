@@ -75,6 +75,10 @@ def _show_console(request: Any, board: queries.Board, form: forms.NoteForm | Non
     return page(request, "forum/console/console.html", form=form, new_key=make_key, now=now(), **said)
 
 
+def _link_console(session: Session) -> Link:
+    return Link(_("Run the session"), session.address("console"))
+
+
 def _find_day_ahead(session: Session) -> datetime | None:
     """Return when the day of a session begins, while that is still to come."""
     here = session.starts_at.astimezone(ZoneInfo(session.jurisdiction.time_zone))
@@ -96,7 +100,7 @@ def reword_agreement(request: Any, public_id: str, agreement: str) -> HttpRespon
         partial(actions.correct_agreement, agreement=found, session=session),
         title=_("Correct agreement %(ordinal)s") % {"ordinal": found.ordinal},
         lede=_("Its number and its vote stay. That it was corrected is public."),
-        back=Link(_("Run the session"), session.address("console")),
+        back=_link_console(session),
         done=_("It is noted."),
     )
 
@@ -114,7 +118,7 @@ def correct_roll(request: Any, public_id: str) -> HttpResponse:
         title=_("Correct the roll call"),
         lede=_("Say who was really there. Before anything is saved, you see which quorum and which votes it changes."),
         template="forum/console/recount.html",
-        back=Link(_("Run the session"), session.address("console")),
+        back=_link_console(session),
         done=_("The roll call is corrected. What changed stands below, among the notes."),
     )
 
@@ -124,9 +128,8 @@ def correct_vote(request: Any, public_id: str, vote: str) -> HttpResponse:
     """Ask how a vote really went, say what that changes, and correct it once that is confirmed."""
     session = find_session(request, public_id)
     require(can_correct_notes(request.actor, session))
-    back = Link(_("Run the session"), session.address("console"))
     if request.method == "POST" and session.log.filter(key=request.POST.get("key", "").replace("\x00", "")).exists():
-        return redirect(back.url)  # a second click, which may find the vote annulled
+        return redirect(session.address("console"))  # a second click, which may find the vote annulled
     found = get_object_or_404(standing_votes().select_related("item"), session=session, public_id=vote)
     require(is_correctable(found))
     lede = _("Say how the vote on «%(question)s» really went. Before anything is saved, you see what it changes.")
@@ -137,7 +140,7 @@ def correct_vote(request: Any, public_id: str, vote: str) -> HttpResponse:
         title=_("Correct the count"),
         lede=lede % {"question": offering.shorten_words(found)},
         template="forum/console/recount.html",
-        back=back,
+        back=_link_console(session),
         done=_("The count is corrected. What changed stands below, among the notes."),
     )
 
@@ -154,7 +157,7 @@ def correct_guest(request: Any, public_id: str, key: str) -> HttpResponse:
         partial(actions.correct_guest, attendee=guest, session=session),
         title=_("Correct their details"),
         lede=_("The notes of the session will say what you corrected, and why."),
-        back=Link(_("Run the session"), session.address("console")),
+        back=_link_console(session),
         done=_("It is noted."),
     )
 

@@ -5,12 +5,11 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.floor.models import Vote
-from tequio.forum.floor.vocab import VotePurpose
+from tequio.forum.floor.queries.recount import is_on_frozen_act
 from tequio.forum.policies import can_keep_body
 from tequio.forum.sessions.models import Session
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
-from tequio.record.queries import urn
 
 
 def can_run_session(actor: Actor, session: Session) -> Decision:
@@ -36,8 +35,6 @@ def can_correct_roll(actor: Actor, session: Session) -> Decision:
 
 def is_correctable(vote: Vote) -> Decision:
     """Tell whether a vote may still change: not if it approved the act of an earlier session, which is frozen."""
-    if vote.purpose == VotePurpose.ACT and vote.is_approved and vote.item and vote.item.matter:
-        named = vote.item.matter.removeprefix(urn("act", ""))  # an act has its session's id
-        if Session.objects.filter(public_id=named, sealed_at__isnull=False).exists():
-            return no(_("This vote is on minutes that have since been published: only an addendum can correct it."))
+    if is_on_frozen_act(vote):
+        return no(_("This vote is on minutes that have since been published: only an addendum can correct it."))
     return YES

@@ -6,6 +6,7 @@ from itertools import product
 from types import SimpleNamespace
 
 import pytest
+from django.utils import translation
 from lxml import html
 
 from tequio.formalities.tests.checks import AT, each, holds, in_silence, saved, stated
@@ -310,6 +311,21 @@ def test_a_count_is_not_corrected_to_what_cannot_be_nor_after_the_act(w):
     acts.freeze_act(**w.by)
     with denied("addendum"):
         recount(w, vote, "yyyynn")
+
+
+@pytest.mark.slow
+def test_a_vote_that_stands_in_a_published_act_is_not_counted_again(w, client):
+    worlds_acts.close(w, first := w.session, AT)
+    w.session = opened(w, AT + DAY)
+    w.by = noting(w, w.session, AT + DAY)
+    said = {"values": {"text": "El acta anterior", "matter": find_act(first).urn}}
+    item = save_item(**said, parent=w.session.items.get(kind="general"), **w.by)
+    vote = voted(w, w.session, AT + DAY, item=item, purpose="act")
+    address, _said = open_link(client, w, "Corregir el conteo")
+    acts.freeze_act(**noting(w, first, AT + DAY))
+    assert address not in client.get(w.session.address("console")).text
+    with translation.override("en"), denied("only an addendum"):
+        recount(w, vote, "yyyyyyn")
 
 
 def open_link(client, w, words):

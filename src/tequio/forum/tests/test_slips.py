@@ -91,7 +91,9 @@ def test_reads_on_an_agenda_why_a_point_or_a_paper_stays(w):
         ("remove_item", item, "has dealt with this point"),
         ("remove_item", point, "has dealt with"),
         ("remove_paper", annex, "annex to an agreement"),
-        *(("edit_item", point, ""), ("remove_item", general, ""), ("remove_paper", loose, "")),
+        ("edit_item", point, ""),
+        ("remove_item", general, ""),
+        ("remove_paper", loose, ""),
     ):
         address = reverse(f"forum:{name}", args=[w.body.jurisdiction.slug, session.public_id, row.public_id])
         shown = keeper.get(page).text

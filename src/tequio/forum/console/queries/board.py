@@ -13,9 +13,8 @@ from django.utils.text import capfirst
 from tequio.forum.approvals.queries import is_approvable
 from tequio.forum.console.queries.saying import name_attendee, tell_outcome, tell_quorum, tell_step
 from tequio.forum.floor.models import Agreement, Attendee, Step, Vote
-from tequio.forum.floor.policies import is_correctable
 from tequio.forum.floor.queries import Floor, Quorum, label_every_seat
-from tequio.forum.floor.queries.recount import find_annulled, tell_changes
+from tequio.forum.floor.queries.recount import find_annulled, is_on_frozen_act, tell_changes
 from tequio.forum.floor.vocab import FIRM, RECOUNTS, Ballot, Fate, StepKind, VoteMethod
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Item, Session
@@ -103,7 +102,7 @@ class Note(NamedTuple):
     def vote(self) -> Vote | None:
         """The vote whose result it notes, while that can be corrected."""
         vote = self.step.vote if self.step and self.kind == StepKind.RESULT else None
-        return vote if vote and is_correctable(vote) else None
+        return vote if vote and not is_on_frozen_act(vote) else None
 
 
 class Result(NamedTuple):

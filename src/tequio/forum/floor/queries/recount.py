@@ -13,10 +13,12 @@ from tequio.forum.floor.models import Step, Vote
 from tequio.forum.floor.queries import Floor, label_every_seat
 from tequio.forum.floor.vocab import RECOUNTS, Ballot, Fate, StepKind
 from tequio.forum.models import Body
+from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.queries import Matter
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
+from tequio.record.queries import urn
 
 _MOMENTS = (StepKind.OPENING, StepKind.NOT_HELD, StepKind.RESUMPTION, StepKind.VOTING, StepKind.CLOSING)
 
@@ -83,6 +85,14 @@ def list_annulled(body: Body, _at: datetime) -> list[Matter]:
         for one in found
         if one.urn not in again and one.purpose not in ("agenda", "act") and not (one.item and one.item.matter)
     ]
+
+
+def is_on_frozen_act(vote: Vote) -> bool:
+    """Tell whether a vote approved the act of an earlier session, which is frozen; an act has its session's id."""
+    if not (vote.purpose == "act" and vote.is_approved and vote.item and vote.item.matter):
+        return False
+    named = vote.item.matter.removeprefix(urn("act", ""))
+    return Session.objects.filter(public_id=named, sealed_at__isnull=False).exists()
 
 
 def _is_annulled(change: Mapping[str, Any]) -> bool:
