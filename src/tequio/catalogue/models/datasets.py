@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import ClassVar
+
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 
@@ -77,6 +79,8 @@ class Dataset(Publishable):
     updated_at = models.DateTimeField(null=True, blank=True)
     due_on = models.DateField(null=True, blank=True)
     created_at = models.DateTimeField()
+
+    objects: ClassVar[models.Manager[Dataset]] = models.Manager()
 
     class Meta:
         ordering = ["-updated_at", "-pk"]

@@ -15,7 +15,7 @@ from django.views.decorators.http import require_safe
 
 from tequio.catalogue import actions
 from tequio.catalogue.forms.datasets import DatasetForm, RulesForm
-from tequio.catalogue.models import Dataset, Series
+from tequio.catalogue.models import Dataset, Series, Version
 from tequio.catalogue.policies import datasets as policies
 from tequio.catalogue.queries import texts
 from tequio.catalogue.queries.datasets import datasets_for, rules_of
@@ -76,21 +76,11 @@ def withdraw_version(request: Request, public_id: str, number: str) -> HttpRespo
     """Stop serving one version."""
     version = find_version(request, public_id, number)
     require(policies.can_withdraw_version(request.actor, version))
-    left = version.dataset.versions.filter(standing=Standing.PUBLISHED).exclude(pk=version.pk).first()
-    follows = _("The dataset will have no rows until you publish another version.")
-    if left:
-        follows = _("The dataset will show version %(number)s.") % {"number": left.number}
-    erase = reverse("catalogue:erase_version", args=version.address)
-    warnings = [
-        Link(_("Nobody will read or download its rows any more. Whoever cited it will find your reason."), ""),
-        Link(follows, ""),
-        Link(_("Its files stay on the server. If they hold personal data, erase them instead."), erase),
-    ]
     action, done = partial(actions.withdraw_version, version=version), _("It was withdrawn, and its page says why.")
     title = _("Withdraw version %(number)s") % {"number": version.number}
     form, back = WithdrawalForm(posted(request)), link_thing(version.dataset)
-    told: dict[str, Any] = {"lede": version.dataset, "warnings": warnings, "button": title, "is_danger": True}
-    return answer_form(request, form, action, title=title, back=back, done=done, **told)
+    told: dict[str, Any] = {"lede": version.dataset, "warnings": _list_warnings(version), "is_danger": True}
+    return answer_form(request, form, action, title=title, button=title, back=back, done=done, **told)
 
 
 @login_required
@@ -123,6 +113,19 @@ def download_contents(request: Request, public_id: str, number: str) -> HttpResp
     """Hand over the text of a version that the record cites, as it was hashed."""
     version = find_version(request, public_id, number)
     return answer_file("json", f"{version.dataset.slug}-v{version.number}", texts.write_contents(version)[0])
+
+
+def _list_warnings(version: Version) -> list[Link]:
+    left = version.dataset.versions.filter(standing=Standing.PUBLISHED).exclude(pk=version.pk).first()
+    follows = _("The dataset will have no rows until you publish another version.")
+    if left:
+        follows = _("The dataset will show version %(number)s.") % {"number": left.number}
+    erase = reverse("catalogue:erase_version", args=version.address)
+    return [
+        Link(_("Nobody will read or download its rows any more. Whoever cited it will find your reason."), ""),
+        Link(follows, ""),
+        Link(_("Its files stay on the server. If they hold personal data, erase them instead."), erase),
+    ]
 
 
 def _find_own(request: Request) -> Institution | None:

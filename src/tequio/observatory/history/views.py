@@ -185,8 +185,12 @@ def turn_source(request: Request, public_id: str, is_public: bool) -> HttpRespon
                 messages.success(request, _("The source is public, and its commitments count in the observatory."))
     elif source.is_public and not is_public:
         lede = _("Its page and its commitments are no longer shown or counted. You can publish it again later.")
-        told = {"title": _("Withdraw “%(name)s”?") % {"name": source}, "button": _("Withdraw the source"), "lede": lede}
-        return page(request, "web/form.html", form=RefusableForm(None), back=_link_source(source), **told)
+        title, button, back = (
+            _("Withdraw “%(name)s”?") % {"name": source},
+            _("Withdraw the source"),
+            _link_source(source),
+        )
+        return page(request, "web/form.html", form=RefusableForm(), title=title, lede=lede, button=button, back=back)
     return redirect(source)
 
 

@@ -34,11 +34,7 @@ def show_lines(request: Request, kind: type[Line]) -> HttpResponse:
     if kind is Attribute:
         return show_list(request, listing, "catalogue/inventory/attributes.html", defaults=DEFAULT_ATTRIBUTES, **more)
     if kind is Phase:
-        strategy = queries.strategy_for(request.actor, request.jurisdiction)
-        if not strategy:  # only then can one come back
-            more["withdrawn"] = queries.listed_lines(request.actor, request.jurisdiction, Strategy).order_by("-pk")
-        more |= {"strategy": strategy, "terms": list_terms(strategy) if strategy else ()}
-        more["steps"] = strategy and PAGES.offer(request, strategy)
+        more |= _describe_strategy(request)
         more["orphans"] = seen.filter(institution=None).exclude(state=State.WITHDRAWN).order_by("starts_on")
         return show_list(request, listing, "catalogue/inventory/strategy.html", **more)
     return show_list(request, listing, "catalogue/inventory/lines.html", **more)
@@ -70,6 +66,13 @@ def show_reviews(request: Request, public_id: str) -> HttpResponse:
         appraisals=found.exclude(state=State.WITHDRAWN).order_by("-version__number", "-pk"),
         may_review=version and policies.can_review_version(request.actor, version),
     )
+
+
+def _describe_strategy(request: Request) -> dict[str, Any]:
+    """Return the strategy that stands; without one, those that its reader could bring back."""
+    if strategy := queries.strategy_for(request.actor, request.jurisdiction):
+        return {"strategy": strategy, "terms": list_terms(strategy), "steps": PAGES.offer(request, strategy)}
+    return {"withdrawn": queries.listed_lines(request.actor, request.jurisdiction, Strategy).order_by("-pk")}
 
 
 def _fit_list(request: Request, kind: type[Line]) -> PublicList:
