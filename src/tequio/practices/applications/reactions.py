@@ -8,6 +8,7 @@ from tequio.kit.urn import parse
 from tequio.practices.applications import events, queries
 from tequio.practices.events import CallCancelled, CallCorrected, CallExtended, CallPublished
 from tequio.practices.queries import calls
+from tequio.record.queries import entries_of
 from tequio.web.letters import write_letter
 
 
@@ -35,6 +36,12 @@ def tell_of_change(heard: Heard) -> None:
             )
 
 
+def tell_of_return(heard: Heard) -> None:
+    """Do the same when a call is published again. Its first publication may be heard late, and changes nothing."""
+    if entries_of(heard.subject).filter(event_id=heard.id, seq__gt=1).exists():
+        tell_of_change(heard)
+
+
 REACTIONS: Reactions = {
     events.ApplicationSubmitted: [tell_applicant],
     events.ApplicationWithdrawn: [tell_applicant],
@@ -43,5 +50,5 @@ REACTIONS: Reactions = {
     CallCorrected: [tell_of_change],
     CallExtended: [tell_of_change],
     CallCancelled: [tell_of_change],
-    CallPublished: [tell_of_change],  # again, after a cancellation
+    CallPublished: [tell_of_return],
 }
