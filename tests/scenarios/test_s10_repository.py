@@ -145,7 +145,7 @@ def set_the_flag(page: Page) -> None:
 def name_it_in_the_pledge(world: SimpleNamespace, visit: Visit) -> None:
     """The first practice of her institution's letter can be seen in the dataset."""
     page = visit(world.pledge.get_absolute_url(), cookies=world.cookies["liaison"])
-    follow(page, "Decir cómo va")
+    follow(page, "Informar cómo va")
     page.select_option("[name=progress]", label="Publicada")
     page.select_option("[name=dataset]", label=TITLE)
     press(page, "Guardar")
