@@ -58,7 +58,7 @@ def test_is_read_and_searched_without_a_network(ark: Path, chromium: Any) -> Non
         page.evaluate("document.fonts.ready")
 
         assert "Municipio de León" in page.inner_text("h1")
-        assert "Arca de Guanajuato" in page.inner_text("#ark-banner")
+        assert "Copia completa del sitio de Guanajuato" in page.inner_text("#ark-banner")
         assert page.evaluate("[...document.fonts].some(font => font.status == 'loaded')")
         sought = {"instituto quien responde hoy": "Dejó de existir", "micrositio nunca existio": "Infografías"}
         for words, says in sought.items():
