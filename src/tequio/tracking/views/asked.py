@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable
+from collections.abc import Callable, Iterable
 from typing import Any
 
 from django.contrib import messages
@@ -42,6 +42,7 @@ def _select_public_plan(public_id: str, place: int) -> QuerySet[ActionPlan]:
 def commitment_of(request: Request, public_id: str) -> Commitment:
     """Return a commitment of this place; 410 if it was withdrawn, 404 for whom it does not exist."""
     place = request.jurisdiction
+    visible: Iterable[Commitment]
     if isinstance(request.actor, Officer):
         visible = plan_queries.commitments_of(place, request.actor).filter(public_id=public_id).order_by()
     else:
