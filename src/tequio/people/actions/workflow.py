@@ -301,7 +301,8 @@ class Workflow(Generic[T]):
 
     def _describe_withdrawals(self, item: T) -> list[str]:
         """Say on which days it had been withdrawn, for a correction takes the place of the reason that told so."""
-        if not (self.withdrawn and self.corrected):
+        is_first_change = item.revision == 1 and not self.restored  # a return would have counted as one
+        if is_first_change or not (self.withdrawn and self.corrected):
             return []
         gone = self.withdrawn.name
         rows = entries_of(item.envelope["subject"]).filter(type__in=[gone, (self.restored or self.corrected).name])
