@@ -88,7 +88,7 @@ def list_own_juries(user: User) -> list[Link]:
     return [Link(str(one), one.get_absolute_url()) for one in found]
 
 
-def list_juries_owed(officer: Officer, at: datetime) -> list[Duty]:
+def list_juries_owed(officer: Officer, _at: datetime) -> list[Duty]:  # `_at` is its released name
     """Say which calls of a convener have no public jury yet, or one that is overdue; one query."""
     own = (
         Q(jurisdiction=officer.jurisdiction_id)
@@ -97,7 +97,7 @@ def list_juries_owed(officer: Officer, at: datetime) -> list[Duty]:
     )
     owed = Q(jury__published_on=None, jury_by__isnull=False) | Q(jury__stage__in=_AT_WORK)
     found = calls.calls().filter(own, owed, state=CallState.PUBLISHED).select_related("jury")
-    return [duty for one in found if (duty := _find_duty(one, at))]
+    return [duty for one in found if (duty := _find_duty(one, _at))]
 
 
 def _find_duty(call: Call, at: datetime) -> Duty | None:
