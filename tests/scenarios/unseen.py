@@ -236,6 +236,7 @@ UNHELD = {
     "reviews": {"opens_on": _DERIVED},
     "versions": {"kind text_url": _DERIVED},
     "wants": {"asked_on": _AROUND_DATA, "purpose standing title": _DERIVED},
+    "withdrawn-reports": {"is_taken_back": _DERIVED},  # a later version was published
     "workshops": {  # the texts of its gathering and its cycle
         "convener jurisdiction men on other precision presence state title unsaid venue women": _DERIVED,
         "activity audience cycle_title facilitator hours is_outreach stage university": _DERIVED,
