@@ -18,7 +18,7 @@ from tequio.training.invitations import actions
 from tequio.training.invitations.queries import Mapped
 from tequio.training.tests import worlds
 from tequio.training.tests.worlds_classroom import read_letters
-from tests.refusals import denied, refused
+from tests.refusals import refused
 
 pytestmark = [pytest.mark.slow, pytest.mark.postgres]
 TOLD = [*(f"{one}@nl.example" for one in "ab"), *(f"vecina{n}@nl.example" for n in range(6))]
