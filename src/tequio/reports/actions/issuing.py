@@ -6,9 +6,7 @@ from collections.abc import Iterable, Mapping
 from datetime import datetime
 from typing import Any
 
-from django.conf import settings
 from django.db import transaction
-from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
@@ -124,10 +122,8 @@ class ReportWorkflow(ErasableWorkflow[Report]):
         if item.stands:
             return item
         self.check_return(item, at)
-        with translation.override(settings.LANGUAGE_CODE):  # it is kept, and read by everybody
-            said = _("It had been withdrawn (“%(why)s”) and was published again. Reason: %(reason)s")
         item.returns, item.is_kept = item.withdrawals, False
-        item.reason, signed = said % {"why": item.reason, "reason": take_reason(reason)}, read_signed(item)
+        item.reason, signed = self.explain_return(item, take_reason(reason)), read_signed(item)
         record(_keep_version(item, item.editions.get(number=signed.newest).document, signed, at), actor=actor, at=at)
         return item
 
