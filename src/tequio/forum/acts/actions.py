@@ -107,6 +107,7 @@ def adjust_sheet(*, session: Session, signers: Collection[str], actor: Actor, at
 def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) -> Act:
     """Make an act final and public with the letters that it annexes, seal its session, and put it to its signers.
 
+    A letter that was withdrawn stays so: only its keeper publishes it again, with a reason.
     `seen` is the SHA-256 of the draft that was looked at. Raises Refused if it says something else now, or something
     else than was approved. The record of a session that was not held needs no vote: there was no quorum for one.
     It is typeset before the transaction, and in it only if it changed meanwhile.
@@ -127,7 +128,7 @@ def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) 
             raise Refused(
                 None, _("The minutes changed while you were looking at them. Read them again before you publish them.")
             )
-        for letter in (one.letter for one in draft.annexes if one.letter and not one.letter.is_public):
+        for letter in (one.letter for one in draft.annexes if one.letter and one.goes_out):
             correspondence.WORKFLOW.publish(item=letter, actor=SYSTEM, at=at)
         act.instrument = _put_to_signers(act, draft.document, pdf, draft.lines, actor, at)
         act.save()

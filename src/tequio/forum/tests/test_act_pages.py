@@ -19,6 +19,7 @@ from lxml import html
 
 from tequio.files.models import File
 from tequio.files.tests import scans
+from tequio.formalities.correspondence import actions as letters
 from tequio.formalities.signing import actions as signing
 from tequio.formalities.signing import signer
 from tequio.formalities.tests import worlds_letters, worlds_signing
@@ -216,3 +217,29 @@ def test_a_scanned_annex_is_asked_about_before_the_act_is_published(board: Any, 
     assert question in keeper.get(f"{act}publicar/").text
     keeper.post(question, {"shows_personal_data": "no"})
     assert "datos personales" not in read_page(keeper.get(f"{act}publicar/"))
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("has_scan", [False, True])
+def test_a_withdrawn_letter_stays_withdrawn_when_the_act_that_annexes_it_is_frozen(board: Any, has_scan: bool) -> None:
+    session, who = worlds_floor.opened(board, AT), {"actor": board.world.coordination, "at": AT}
+    by, letter = noting(board, session, AT), worlds_letters.registered(board.world, AT, text="Vive en Olmo 12.")
+    if has_scan:
+        letter.scan = letters.attach_file(letter=letter, upload=upload("Vive en Olmo 12."), is_scan=True, **who)
+    letters.WORKFLOW.publish(item=letter, **who)
+    floor.take_agreement(values={"text": "Sea."}, papers=[sessions.add_paper(title="Carta", letter=letter, **by)], **by)
+    letters.WORKFLOW.withdraw(item=letter, reason="Traía un domicilio.", **who)
+    session = worlds_acts.close(board, session, AT)
+    keeper = Client()
+    keeper.force_login(board.keeper.user)
+    asked = keeper.get(session.address("freeze_act")).text
+
+    act, street = actions.freeze_act(**noting(board, session, AT)), Client()
+
+    assert street.get(letter.get_absolute_url()).status_code == 410
+    assert not letter.scan or street.get(letter.scan.get_absolute_url()).status_code == 404
+    assert "Este oficio se retiró. El acta lo menciona, pero no lo vuelve a publicar: Carta" in asked
+    assert "No se publica: el oficio se retiró." in street.get(act.get_absolute_url()).text
+    package = zipfile.ZipFile(BytesIO(street.get(act.address("act_package")).getvalue()))
+    assert not [one for one in package.namelist() if one.startswith("anexos/")]
+    assert "Olmo" not in " ".join(read_pages(BytesIO(street.get(act.address("act_bound")).getvalue())))

@@ -43,6 +43,16 @@ class Annex:
         """The words that lead to it."""
         return blocks.make_link(f"{self.label}, {self.title.rstrip('.')}", self.anchor)
 
+    @property
+    def is_withdrawn(self) -> bool:
+        """Whether it is a letter that was taken from the public."""
+        return bool(self.letter and self.letter.is_withdrawn)
+
+    @property
+    def goes_out(self) -> bool:
+        """Whether it is a letter that becomes public with the act."""
+        return bool(self.letter and not (self.letter.is_public or self.is_withdrawn))
+
     @cached_property
     def text_sha256(self) -> str | None:
         """The hash of the public text of a letter that has no scan."""
@@ -109,7 +119,9 @@ def _describe_annex(annex: Annex) -> list[str]:
         said.append(pgettext("act", "Letter %(number)s") % {"number": annex.letter.number})
     if annex.item:
         said.append(_("Agenda: %(cite)s") % {"cite": annex.item.cite})
-    if annex.file is None:
+    if annex.is_withdrawn:
+        said.append(_("It is not published: the letter was withdrawn."))
+    elif annex.file is None:
         said.append(_("It is read at %(url)s") % {"url": annex.url})
     elif annex.file.is_private:
         said.append(_("It is not published, for it may hold personal data."))

@@ -162,11 +162,14 @@ def _list_consequences(draft: assembly.Draft) -> list[Link]:
             "shown beside them."
         )
     ]
-    letters = (one for one in draft.annexes if one.letter and not one.letter.is_public)
+    letters = (one for one in draft.annexes if one.goes_out)
     said += [_("This letter becomes public with the minutes: %(title)s") % {"title": one.title} for one in letters]
     links = [Link(one, "") for one in said]
     for one in draft.annexes:
-        if one.file and one.file.is_private:
+        if one.is_withdrawn:
+            says = _("This letter was withdrawn. The minutes list it, but do not publish it again: %(title)s")
+            links.append(Link(says % {"title": one.title}, ""))
+        elif one.file and one.file.is_private:
             says, url = _("This annex is listed, and stays private: %(title)s"), ""
             if (found := getattr(one.file, "screening", None)) and found.needs_answer:
                 says = _(
