@@ -199,6 +199,7 @@ def test_a_withdrawn_letter_is_corrected_in_private_and_returns_saying_so(world,
     page, keeper = letter.get_absolute_url(), browse(world.coordination)
     keeper.post(letter.address("withdraw_letter"), {"reason": "Tenía un domicilio."})
     assert [letter.address(one) in keeper.get(page).text for one in ("change_letter", "publish_letter")] == [True, True]
+    assert all("Tenía un domicilio." in keeper.get(one).text for one in (page, letter.address("publish_letter")))
     actions.change_letter(letter=letter, values={"text": "Ya sin domicilio."}, **who)
     if voided:
         actions.void_letter(letter=letter, reason=voided, **who)
@@ -253,3 +254,13 @@ def test_a_letter_says_why_it_takes_no_answer_or_annex_instead_of_a_link(world, 
     worlds.unit(world, at)
     monkeypatch.setattr(reading, "MOST_ANNEXES", 0)
     assert find() == [True, False, False, True]
+
+
+def test_withdrawing_a_letter_that_was_never_public_changes_nothing(world, at) -> None:
+    letter, before = worlds.registered(world, at), record.newest_number()
+
+    same = actions.WORKFLOW.withdraw(item=letter, reason="Sobra.", actor=world.coordination, at=at)
+
+    assert (same, same.is_public, same.withdrawal, record.newest_number()) == (letter, False, "", before)
+    with pytest.raises(Denied):
+        actions.WORKFLOW.withdraw(item=letter, reason="Sobra.", actor=world.citizen, at=at)

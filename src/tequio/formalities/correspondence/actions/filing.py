@@ -77,7 +77,15 @@ class LetterWorkflow(Workflow[Letter]):
             "Anyone will be able to read it, with its names, stamps and files. Email addresses, telephone numbers and "
             "personal ID numbers found in its text are left out."
         )
-        return [said]
+        why = _("It was withdrawn for this reason: %(why)s") % {"why": item.withdrawal}
+        return [why, said] if item.is_withdrawn else [said]
+
+    @transaction.atomic
+    def withdraw(self, *, item: Letter, reason: str = "", actor: Actor, at: datetime) -> Letter:
+        """Make it private again, with its files. One that is private already, or never was public, stays as it is."""
+        item = self.lock(item)
+        require(self.can_publish(actor, item))
+        return super().withdraw(item=item, reason=reason, actor=actor, at=at) if item.is_public else item
 
     def prepare(self, item: Letter, step: str, actor: Actor, at: datetime) -> None:
         """Erase the files of a draft with it."""
