@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import datetime
+from datetime import date, datetime
 from types import SimpleNamespace
 from typing import Any
 
@@ -55,3 +55,14 @@ def test_a_weak_password_is_shown_beside_its_field_and_a_good_one_opens_the_desk
 
     answer = visitor.post(f"/invitacion/{token}/", {"password": "una mesa larga de madera"}, follow=True)
     assert answer.redirect_chain == [("/escritorio/", 302)], "whoever has just chosen a password is in"
+
+
+def test_whoever_invited_sees_the_days_that_were_offered(
+    world: SimpleNamespace, that_day: datetime, client_of: Enter
+) -> None:
+    days = {"starts_on": date(2072, 1, 5), "ends_on": date(2073, 2, 6)}
+    actions.invite(
+        institution=world.institutions.culture, role="liaison", email="n@n.example", **days, actor=SYSTEM, at=that_day
+    )
+    shown = client_of(world.coordination).get("/nl/personas/").text
+    assert all(one in shown for one in ("Desde el 5 de enero de 2072", "hasta el 6 de febrero de 2073"))
