@@ -14,7 +14,7 @@ from tequio.people.queries import institution_called, names_person
 from tequio.people.vocab import Sector
 from tequio.succession.holdings import Lot
 from tequio.succession.models import Succession
-from tequio.succession.vocab import CITATION, MOST_SUCCESSORS
+from tequio.succession.vocab import CITATION, MOST_SUCCESSORS, SuccessionState
 from tequio.web.fields import DayInput, list_box
 from tequio.web.forms import RefusableForm, reason_field
 
@@ -49,7 +49,7 @@ class _DecreeForm(RefusableForm):
 
     def __init__(self, data: Any, files: Any, *, succession: Succession | None) -> None:
         super().__init__(data, files or None, initial={name: getattr(succession, name, None) for name in CITATION})
-        if succession and succession.decree_file:
+        if succession and succession.decree_file and not succession.is_withdrawn:  # one called off keeps its file
             self.fields["drops_file"].label = _("Remove the file “%(name)s”") % {"name": succession.decree_file.name}
         else:
             del self.fields["drops_file"]
@@ -63,14 +63,23 @@ class _DecreeForm(RefusableForm):
 
 
 class CorrectionForm(_DecreeForm):
-    """The citation of a public succession, and why it changes."""
+    """The citation of a public succession, its day while it is only announced, and why they change."""
 
+    ends_on = forms.DateField(label=_("First day on which it no longer exists"), widget=DayInput, required=False)
     reason = reason_field()
+    NEEDED = (*_DecreeForm.NEEDED, "ends_on")
+
+    def __init__(self, data: Any, files: Any, *, succession: Succession) -> None:
+        super().__init__(data, files, succession=succession)
+        self.initial = {**self.initial, "ends_on": succession.ends_on}
+        if succession.state != SuccessionState.ANNOUNCED:
+            del self.fields["ends_on"]
 
     @property
     def arguments(self) -> dict[str, Any]:
-        """The citation and the reason."""
-        return {"decree": self.cleaned_data, "reason": self.cleaned_data["reason"]}
+        """The citation, the day and the reason."""
+        said = self.cleaned_data
+        return {"decree": said, "ends_on": said.get("ends_on"), "reason": said["reason"]}
 
 
 class SuccessionForm(_DecreeForm):

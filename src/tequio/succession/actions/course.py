@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from django.conf import settings
@@ -125,16 +125,34 @@ def pass_leftovers(*, succession: Succession, actor: Actor, at: datetime) -> int
 @examine_first
 @transaction.atomic
 def correct_citation(
-    *, succession: Succession, decree: Mapping[str, Any], reason: str, actor: Actor, at: datetime
+    *,
+    succession: Succession,
+    decree: Mapping[str, Any],
+    ends_on: date | None = None,
+    reason: str,
+    actor: Actor,
+    at: datetime,
 ) -> Succession:
-    """Correct in public how the decree is cited; the day and the successors stay."""
+    """Correct in public how the decree is cited and, while it is only announced, its day. The successors stay."""
     succession = _lock_succession(succession)
     require(policies.can_correct_citation(actor, succession))
     before = queries.write_text(succession)
     _cite_decree(succession, decree, actor, at)
+    if ends_on and ends_on != succession.ends_on:
+        _announce_day(succession, ends_on, actor, at)
     if queries.write_text(succession) == before:
         return succession
     return WORKFLOW.save_revision(succession, reason, None, actor, at)
+
+
+def _announce_day(succession: Succession, day: date, actor: Actor, at: datetime) -> None:
+    """Announce it anew, for another day to come."""
+    require(policies.can_call_off(actor, succession))
+    if day <= succession.jurisdiction.day_of(at):  # it would take effect, for good, without its review
+        raise Refused("ends_on", _("Give a day to come. If it has come, call off the succession and record it anew."))
+    succession.ends_on = day
+    WORKFLOW.check_ready(succession, at)
+    record(WORKFLOW.build_event(events.SuccessionAnnounced, succession), actor=actor, at=at)
 
 
 def _take_effect(succession: Succession, actor: Actor, at: datetime) -> None:

@@ -331,3 +331,31 @@ def test_hundreds_of_things_are_allotted_by_pages_that_cost_the_same(w: Any) -> 
     assert last.url == step("review", made)
     lots = holdings.find_lots(queries.successions().get())
     assert [one.item.thing for one in lots if one.successor == w.other] == [many[0], many[-1]]
+
+
+def test_a_wrong_day_is_corrected_while_it_is_only_announced(w, at):
+    made = end(w.old, w.heir, on=TODAY + 300 * DAY, **w.by)
+    sent = DECREE | {"reason": "Se invirtieron el día y el mes."}
+    assert w.chief.post(step("correct", made), sent | {"ends_on": TODAY}).status_code == 422
+
+    for _click in range(2):
+        w.chief.post(step("correct", made), sent | {"ends_on": TODAY + 2 * DAY})
+
+    assert all(one in read(made) for one in ("14 de junio de 2023", sent["reason"], "para el 7 de abril de 2024"))
+    _first, again, why = (one.stated.data for one in record.entries_of(made.urn).order_by("pk") if one.stated)
+    assert (again["ends_on"], {again["text"], why["text"]}) == ("2023-06-14", {hash_text(read(step("text", made)))})
+    assert actions.enact_succession(succession=made, actor=SYSTEM, at=at + 2 * DAY).enacted_at
+    assert "ends_on" not in w.chief.get(step("correct", made)).context["form"].fields
+    with pytest.raises(Denied):
+        actions.correct_citation(succession=made, decree={}, ends_on=TODAY + 9 * DAY, reason="Otro día.", **w.by)
+
+
+def test_one_that_was_called_off_by_mistake_is_recorded_anew_without_typing(w):
+    made, anew = end(w.old, w.heir, w.other, on=TODAY + 9 * DAY, **w.by), step("draft", w.old)
+    actions.WORKFLOW.withdraw(item=made, reason="Era otra.", **w.by)
+    assert (anew in w.chief.get(made.get_absolute_url()).text, anew in read(made)) == (True, False)
+
+    w.chief.post(anew, {one.name: one.value() for one in w.chief.get(anew).context["form"] if one.value()})
+
+    again = queries.successions().get(state="draft")
+    assert (again.ends_on, again.successors, again.gazette) == (made.ends_on, made.successors, made.gazette)

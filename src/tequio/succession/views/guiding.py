@@ -42,7 +42,7 @@ def _find_kept(request: Request, public_id: str) -> Succession:
 
 
 def _word_step(found: Succession, step: str) -> dict[str, Any]:
-    said = _("The institution goes on as it is. To change the day or the successors, record its end anew.")
+    said = _("The institution goes on as it is. A wrong day can be corrected without calling it off.")
     name = _("Call off the succession")
     return {"title": name, "warnings": [Link(said, "")], "button": name, "done": ""}
 
@@ -75,7 +75,7 @@ def _open_while(rule: _Rule, repeats: str = "") -> Callable[[_Step], Callable[..
 
 @login_required
 def write_decree(request: Request, public_id: str) -> HttpResponse:
-    """Begin the succession of an institution, or go on with its draft."""
+    """Begin the succession of an institution, from the one that was called off if any; or go on with its draft."""
     place = request.jurisdiction
     require(policies.can_keep_successions(request.actor, place))
     body = get_object_or_404(Institution.objects.with_unlisted(), jurisdiction=place, public_id=public_id)
@@ -85,7 +85,7 @@ def write_decree(request: Request, public_id: str) -> HttpResponse:
     require(policies.can_end_institution(request.actor, body))
     return answer_form(
         request,
-        SuccessionForm(posted(request), request.FILES, institution=body, succession=begun),
+        SuccessionForm(posted(request), request.FILES, institution=body, succession=begun or _find_last(body)),
         partial(actions.draft_succession, institution=body),
         then=lambda made: redirect("succession:allot", place.slug, made.public_id),
         template="succession/decree.html",
@@ -139,7 +139,7 @@ def correct_citation(request: Request, found: Succession) -> HttpResponse:
         request,
         CorrectionForm(posted(request), request.FILES, succession=found),
         partial(actions.correct_citation, succession=found),
-        title=_("Correct the citation"),
+        title=_("Correct the citation") if found.enacted_at else _("Correct the citation or the day"),
         back=Link(found, found.get_absolute_url()),
     )
 
@@ -150,6 +150,10 @@ def call_off(request: Request, found: Succession) -> HttpResponse:
     """Call off what was announced; in 0.2.0 this address also deleted a draft."""
     pages = replace(PAGES, find=lambda _request: found)
     return pages.withdraw(request) if found.is_public else pages.delete(request)
+
+
+def _find_last(body: Institution) -> Succession | None:
+    return queries.successions().filter(institution=body).order_by("pk").last()
 
 
 def _describe_step(body: Institution, step: int) -> dict[str, Any]:

@@ -32,9 +32,11 @@ def show_succession(request: Request, public_id: str) -> HttpResponse:
         passed=[(kind, rows) for kind in held_kinds() if (rows := [one for one in passed if one.kind == kind.code])],
         unstaffed=queries.find_unstaffed(heirs, on=request.jurisdiction.day_of(now())),
         mark=record.about(found.urn) if found.is_public else None,
+        former_days=queries.list_former_days(found) if found.reason else [],
         may_publish=policies.can_change_draft(request.actor, found),
         obstacle="" if found.is_public else actions.WORKFLOW.find_obstacle(found, "publish", now()),
         may_call_off=policies.can_call_off(request.actor, found),
+        may_renew=found.is_withdrawn and policies.can_end_institution(request.actor, found.institution),
         may_correct=policies.can_correct_citation(request.actor, found),
     )
 
