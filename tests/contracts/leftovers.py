@@ -36,8 +36,9 @@ _UNJUDGED = (
     "//script | //style | //code | //pre | //kbd | //samp | //ins | //del | //*[@translate='no'] | //body//*[@lang]"
 )
 _UNJUDGED += " | //svg//text[string-length() = 3]"  # states on the map: Sin, Son, Tab, Ver
-# Addresses, names of files and of fields, placeholders, markup, commands, licences, an example.
+# Addresses, names of files and of fields, placeholders, markup, commands, licences, an example, a ticket's code.
 _NO_WORDS = re.compile(
+    r"\b[0-9A-Z]{3}-[0-9A-Z]{3}\b|"
     r"CC BY\S*|nuevo-leon|`[^`]*`|<[^>]*>|%\(\w+\)\w|\{\w*\}|\S*(?:\w[_@/=]|\w[.:]\w|--|\d[a-z]|[a-z]\d)\S*"
 )
 _WORD = re.compile(r"[^\W\d_]+")
