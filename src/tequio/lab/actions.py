@@ -78,7 +78,7 @@ class WorkWorkflow(ErasableWorkflow[Work]):
 
     def list_warnings(self, item: Work, step: str) -> Iterable[Any]:
         if step == "erase":
-            return [_("The credit of its author is erased.")]
+            return [_("Its texts and its credit are erased. Its title stays, and so do the copies that others made.")]
         hidden = _("What it says is no longer shown: its page gives its title, and why it was withdrawn.")
         return [hidden, *item.list_losses()] if step == "withdraw" else ()
 
@@ -88,7 +88,7 @@ class WorkWorkflow(ErasableWorkflow[Work]):
             item.revision, item.published_at = item.revision + 1, at
             _keep_work(item)
         elif step == "erase":
-            item.credit = ""
+            item.forget_words()
 
     @transaction.atomic
     def erase(self, *, item: Work, actor: Actor, at: datetime) -> Work:

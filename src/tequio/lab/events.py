@@ -27,7 +27,7 @@ class WorkDeleted(Trace):
 
 
 class WorkErased(Trace):
-    """A withdrawn work that was kept lost its credit, and cannot return."""
+    """A withdrawn work that was kept lost its words and its credit, and cannot return."""
 
     name = "lab.work-erased"
     sentence = _("%(actor)s erased a withdrawn work.")

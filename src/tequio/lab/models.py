@@ -118,6 +118,13 @@ class Work(Publishable):
                 setattr(self, name, asking.sub(r"\1", text))
         return True
 
+    def forget_words(self) -> None:
+        """Drop its credit and all that was written in it; save nothing. Its title, days, numbers and choices stay."""
+        written = (models.CharField, models.TextField, models.JSONField)
+        for name in {*self.TOLD, "credit"} - {"title"}:
+            if isinstance(field := self._meta.get_field(name), written) and not field.choices:
+                setattr(self, name, field.get_default())
+
     def span_days(self) -> tuple[date | None, date | None]:
         """Return the first and the last day on which it happens, for the electoral guard."""
         return None, None

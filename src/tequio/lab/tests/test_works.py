@@ -200,6 +200,22 @@ def test_what_the_coordination_withdraws_returns_with_its_credit_unless_it_is_er
     assert (Work.objects.get().credit, staff.post(publish, {"reason": "Vuelve."}).status_code) == ("", 403)
 
 
+@pytest.mark.parametrize("is_at_once", [True, False])
+def test_what_is_erased_keeps_only_its_title(world: Any, work: Any, is_at_once: bool) -> None:
+    staff = browse(world.coordination)
+    actions.WORKFLOW.change(item=work, values={"outcome": "Vive en Pino 4."}, reason="Faltaba.", **world.reviewer)
+
+    staff.post(work.get_step_url("withdraw"), {"reason": "Trae un domicilio.", "erase": "on" * is_at_once})
+    if not is_at_once:
+        assert Initiative.objects.get().outcome == "Vive en Pino 4."
+        assert "Se borran sus textos" in staff.get(work.get_step_url("delete")).text
+        staff.post(work.get_step_url("delete"))
+
+    left = Initiative.objects.get()
+    assert (left.title, left.summary, left.outcome, left.link, left.sources) == (work.title, "", "", "", [])
+    assert "Trae un domicilio." in read_public(work)
+
+
 def test_its_author_cannot_withdraw_it_without_erasing_it(world: Any, work: Any) -> None:
     assert "no se puede deshacer" in browse(world.citizen).get(work.get_step_url("withdraw")).text
 
