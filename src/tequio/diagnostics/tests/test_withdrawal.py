@@ -126,6 +126,16 @@ def test_takes_its_recommendations_and_topics_along_and_hides_nothing(
     assert "un diagnóstico que se retiró" not in read(need.get_absolute_url(), browser)
 
 
+def test_a_last_day_far_away_is_asked_about(world: SimpleNamespace, browser: Client, at: datetime) -> None:
+    draft, today = worlds.draft(world, at), at.date()
+    typed = {"title": "Lejano", "scope": "Todo.", "starts_on": today, "ends_on": today, "reminder_days": 7}
+    typed |= {"closes_on": today + timedelta(days=335), "revision": draft.revision}
+
+    for url in (reverse("diagnostics:draft", args=["nl"]), draft.get_step_url("change")):
+        assert "335 días" in browser.post(url, typed).text
+    assert not Diagnosis.objects.filter(title="Lejano").exists()
+
+
 def test_one_that_was_published_too_early_asks_again_and_says_so(
     world: SimpleNamespace, browser: Client, at: datetime
 ) -> None:

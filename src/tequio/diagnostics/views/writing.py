@@ -57,9 +57,11 @@ _PARTS = {
 def draft_diagnosis(request: Request) -> HttpResponse:
     """Begin a diagnosis."""
     require(policies.can_keep_diagnoses(request.actor, request.jurisdiction))
+    form = forms.NewDiagnosisForm(posted(request), diagnosis=None)
+    question_long_period(form, since=request.jurisdiction.day_of(now()))
     return answer_form(
         request,
-        forms.NewDiagnosisForm(posted(request), diagnosis=None),
+        form,
         partial(actions.draft_diagnosis, jurisdiction=request.jurisdiction),
         title=_("Begin a diagnosis"),
         back=DIAGNOSES.link(request),
@@ -89,6 +91,7 @@ def change_diagnosis(request: Request, public_id: str) -> HttpResponse:
     """Change or correct what a diagnosis says of itself."""
     diagnosis = _find_own(request, public_id)
     form = forms.DiagnosisForm(posted(request), diagnosis=diagnosis, part=diagnosis)
+    question_long_period(form, since=request.jurisdiction.day_of(now()))
     save, title = partial(actions.change_diagnosis, diagnosis=diagnosis), _("Scope, dates and theoretical part")
     return answer_form(request, form, save, title=title, back=_back_to(diagnosis), done=_("It was saved."))
 
