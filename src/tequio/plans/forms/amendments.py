@@ -3,6 +3,8 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from difflib import SequenceMatcher
+from functools import partial
 from typing import Any
 
 from django import forms
@@ -75,14 +77,24 @@ class AddForm(AmendmentForm, StepRow):
         )
 
     def clean(self) -> dict[str, Any]:
-        """Ask about an end after the commitment's: it stays the original date of the milestone for good."""
+        """Ask about what would stay for good: an end after the commitment's, or a milestone that is there already."""
         values = super().clean()
         due = self.commitment.ends_on or self.commitment.plan.ends_on
         if (end := Milestone(end=values["end"], precision=values.get("precision", "")).ends_on) and end > due:
             asked = _("It would end on %(day)s, but the commitment ends on %(due)s. That stays its original date.")
             said = {"day": write_day(end), "due": write_day(due)}
             self.ask_first(asked % said, _("Keep %(day)s as the last day") % said)
+        if twin := self._find_twin(values.get("title", "")):
+            asked = _("There is a milestone “%(title)s” already. To correct its words, go to its page instead.")
+            self.ask_first(asked % {"title": twin.short}, _("Add another one all the same"))
         return values
+
+    def _find_twin(self, title: str) -> Milestone | None:
+        """Return a milestone that says nearly the same: whoever goes back to mend a letter would add a second."""
+        likeness = partial(SequenceMatcher, None, title.casefold())
+        return next(
+            (one for one in self.commitment.milestones.all() if likeness(one.title.casefold()).ratio() > 0.9), None
+        )
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -172,6 +172,20 @@ def test_a_milestone_that_would_end_after_its_commitment_is_asked_about(story, c
     assert added.get().ends_on == date(2042, 3, 31)
 
 
+def test_a_misspelt_milestone_is_corrected_from_its_page_and_not_added_twice(story, client, client_of):
+    browser, place = client_of(story.coordination), [story.jurisdiction.slug, story.lab.public_id]
+    url = reverse("plans:amend", args=[*place, "agregar"])
+    typed = {"title": "Evalar la guía", "end": "06/2023", "after": story.last.public_id, "reason": "Faltaba."}
+    browser.post(url, typed)
+
+    assert "Ya hay un paso «Evalar la guía»" in browser.post(url, typed | {"title": "Evaluar la guía"}).text
+    added = Milestone.objects.get(title__endswith="ar la guía")
+    correct = reverse("plans:edit_node", args=[*place, "hito", added.pk])
+    assert correct in browser.get(added.get_absolute_url()).text
+    assert "Evalar la guía" in browser.get(correct).text
+    assert correct not in client.get(added.get_absolute_url()).text
+
+
 def test_splitting_and_reweighing_from_their_pages(story, at, client_of):
     browser, place = client_of(story.coordination), [story.jurisdiction.slug, story.lab.public_id]
     split = reverse("plans:amend", args=[*place, "dividir"]) + f"?paso={story.counted.public_id}"
