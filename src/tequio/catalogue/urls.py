@@ -37,6 +37,7 @@ urlpatterns: list[URLPattern] = [
     route_dataset(datasets.PAGES.withdraw, "withdraw", "retirar/"),
     route_dataset(datasets.PAGES.publish, "publish", "publicar/"),
     route_version(datasets.withdraw_version, "withdraw_version", "retirar/"),
+    route_version(datasets.restore_version, "restore_version", "publicar/"),
     *reading.urlpatterns,
     *finding.urlpatterns,
     *usage.urlpatterns,

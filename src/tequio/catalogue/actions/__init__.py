@@ -8,4 +8,10 @@ from tequio.catalogue.actions.datasets import (
     set_catalogue_rules,
 )
 from tequio.catalogue.actions.keeping import keep_version
-from tequio.catalogue.actions.versions import describe_columns, discard_version, publish_version, withdraw_version
+from tequio.catalogue.actions.versions import (
+    describe_columns,
+    discard_version,
+    publish_version,
+    restore_version,
+    withdraw_version,
+)

@@ -5,7 +5,9 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 
+from django.conf import settings
 from django.db import transaction
+from django.utils import translation
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.actions.shelving import delete_with_files, lock_version, settle_current
@@ -16,12 +18,14 @@ from tequio.catalogue.queries.texts import find_last_number, write_contents, wri
 from tequio.catalogue.vocab import COLUMN_WORDS, MEDIA_TYPES, Role, Shape, Standing, State
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
+from tequio.kit.days import write_day
 from tequio.kit.event import Proof
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import tidy
 from tequio.people import actions as people
 from tequio.record.actions import audit, record
+from tequio.record.queries import entries_of
 
 
 @transaction.atomic
@@ -88,7 +92,7 @@ def describe_columns(
     if version.number is None:
         audit(events.ColumnsDescribed(tenant=dataset.jurisdiction.urn, subject=dataset.urn), actor=actor, at=at)
         return version
-    version.reason = take_reason(reason)
+    version.reason = " ".join([take_reason(reason), *_describe_withdrawals(version)])
     version.save()
     fact = events.ColumnsCorrected(
         tenant=dataset.jurisdiction.urn,
@@ -109,15 +113,42 @@ def withdraw_version(*, version: Version, reason: str, actor: Actor, at: datetim
     Once more changes nothing.
     """
     version = lock_version(version)
-    dataset = version.dataset
-    require(policies.can_open_data(actor, dataset.institution))
+    require(policies.can_open_data(actor, version.dataset.institution))
     if version.standing == Standing.WITHDRAWN:
         return version
     require(policies.can_withdraw_version(actor, version))
     version.standing, version.reason = Standing.WITHDRAWN, take_reason(reason)
+    return _save_standing(version, events.VersionWithdrawn, actor, at)
+
+
+@transaction.atomic
+def restore_version(*, version: Version, reason: str, actor: Actor, at: datetime) -> Version:
+    """Serve a withdrawn version again, under its number and its date; its page says why it went and came back."""
+    version = lock_version(version)
+    require(policies.can_restore_version(actor, version))
+    why = take_reason(reason)
+    with translation.override(settings.LANGUAGE_CODE):  # it is kept, and read by everybody
+        said = _("It had been withdrawn (“%(why)s”) and was published again. Reason: %(reason)s")
+        version.standing, version.reason = Standing.PUBLISHED, said % {"why": version.reason, "reason": why}
+    return _save_standing(version, events.VersionRestored, actor, at)
+
+
+def _describe_withdrawals(version: Version) -> list[str]:
+    """Say on which days it had been withdrawn, for a correction takes the place of the reason that told so."""
+    gone = entries_of(version.dataset.urn).filter(type=events.VersionWithdrawn.name)
+    own = (one for one in gone if one.stated and one.stated.data["version"] == version.urn)
+    days = sorted({version.dataset.jurisdiction.day_of(one.at) for one in own})
+    with translation.override(settings.LANGUAGE_CODE):
+        return [_("(It had been withdrawn on %(day)s.)") % {"day": write_day(one)} for one in days]
+
+
+def _save_standing(
+    version: Version, kind: type[events.VersionWithdrawn | events.VersionRestored], actor: Actor, at: datetime
+) -> Version:
+    dataset = version.dataset
     version.save()
     settle_current(dataset)
-    fact = events.VersionWithdrawn(
+    fact = kind(
         tenant=dataset.jurisdiction.urn,
         subject=dataset.urn,
         version=version.urn,

@@ -37,7 +37,7 @@ _CONTENTS = Text(
         *(File(f"{{url}}/{one}.json", _read_small_csv, rows_of="{csv_url}") for one in ("respuesta", "datos")),
     ),
 )
-# Which version is the current one once another has gone, since when, and when the next is due.
+# Which version is the current one once one has gone or come back, since when, and when the next is due.
 _FALLEN_BACK = Shown("datasets", says={"version": "current", "due_on": "due_on", "updated_at": "updated_at"})
 
 
@@ -127,6 +127,30 @@ class VersionWithdrawn(Fact):
             _VERSIONS,
             key=_VERSION,
             says={"standing": just(Standing.WITHDRAWN.value), "is_shown": just(False)},
+            cites={"reason": "why"},
+        ),
+    )
+
+    version: str
+    number: int
+    why: str
+    current: int | None
+    updated_at: datetime | None
+    due_on: date | None
+
+
+class VersionRestored(Fact):
+    """A withdrawn version is served again, as it was; `why` is the SHA-256 of what its page says of that."""
+
+    name = "catalogue.version-restored"
+    topic = Topic.EVIDENCE
+    sentence = _("%(actor)s published version %(number)s of a dataset again.")
+    shown = (
+        _FALLEN_BACK,
+        Shown(
+            _VERSIONS,
+            key=_VERSION,
+            says={"standing": just(Standing.PUBLISHED.value), "is_shown": just(True)},
             cites={"reason": "why"},
         ),
     )

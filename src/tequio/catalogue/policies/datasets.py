@@ -83,6 +83,14 @@ def can_withdraw_version(actor: Actor, version: Version) -> Decision:
     return can_change_dataset(actor, version.dataset)
 
 
+def can_restore_version(actor: Actor, version: Version) -> Decision:
+    """Serve a withdrawn version again, unless its rows were erased elsewhere."""
+    if version.standing != Standing.WITHDRAWN:
+        return no(_("Only what was withdrawn is published again."))
+    allowed = can_change_dataset(actor, version.dataset)
+    return no(erased) if allowed and (erased := _tell_erased(version)) else allowed
+
+
 def can_erase_version(actor: Actor, version: Version) -> Decision:
     """Erase what was public, withdrawn or not. Whoever publishes needs nobody's leave: a leak does not wait."""
     if version.standing not in (Standing.PUBLISHED, Standing.WITHDRAWN):
@@ -90,13 +98,21 @@ def can_erase_version(actor: Actor, version: Version) -> Decision:
     return can_open_data(actor, version.dataset.institution)
 
 
+def _tell_erased(version: Version) -> str:
+    """Say so if its rows are those of an erased version."""
+    same = with_same_rows(version).filter(dataset__jurisdiction=version.dataset.jurisdiction_id)
+    return next((_name_erased(one) for one in same if one.standing == Standing.ERASED), "")
+
+
+def _name_erased(version: Version) -> str:
+    return _("These are the rows of “%(version)s”, which was erased. Correct the file first.") % {"version": version}
+
+
 def _tell_repeated(version: Version) -> str:
     """Say why its rows are not published again, if they are those of the current version or of an erased one."""
     for one in with_same_rows(version).filter(dataset__jurisdiction=version.dataset.jurisdiction_id):
         if one.standing == Standing.ERASED:
-            return _("These are the rows of “%(version)s”, which was erased. Correct the file first.") % {
-                "version": one
-            }
+            return _name_erased(one)
         if one.pk == version.dataset.current_id and _list_types(one) == _list_types(version):
             return _tell_unchanged(version, one)
     return ""

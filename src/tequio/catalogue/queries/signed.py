@@ -11,7 +11,13 @@ from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.events.datasets import DatasetCorrected, DatasetPassedOn, DatasetRestored, DatasetWithdrawn
-from tequio.catalogue.events.versions import ColumnsCorrected, VersionErased, VersionPublished, VersionWithdrawn
+from tequio.catalogue.events.versions import (
+    ColumnsCorrected,
+    VersionErased,
+    VersionPublished,
+    VersionRestored,
+    VersionWithdrawn,
+)
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.datasets import datasets
 from tequio.catalogue.queries.texts import write_contents, write_description
@@ -23,6 +29,7 @@ from tequio.record import queries as record
 _STANDINGS = {
     VersionPublished.name: Standing.PUBLISHED,
     VersionWithdrawn.name: Standing.WITHDRAWN,
+    VersionRestored.name: Standing.PUBLISHED,
     VersionErased.name: Standing.ERASED,
 }
 _LATER = (
@@ -32,6 +39,7 @@ _LATER = (
     DatasetWithdrawn,
     ColumnsCorrected,
     VersionWithdrawn,
+    VersionRestored,
     VersionErased,
 )
 _PARTS = {

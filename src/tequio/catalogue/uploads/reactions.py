@@ -4,7 +4,13 @@ from __future__ import annotations
 
 from datetime import timedelta
 
-from tequio.catalogue.events.versions import VersionDiscarded, VersionErased, VersionPublished, VersionWithdrawn
+from tequio.catalogue.events.versions import (
+    VersionDiscarded,
+    VersionErased,
+    VersionPublished,
+    VersionRestored,
+    VersionWithdrawn,
+)
 from tequio.catalogue.uploads import tasks
 from tequio.catalogue.uploads.events.checking import CheckAsked, UploadChecked
 from tequio.catalogue.uploads.events.receiving import UploadReceived
@@ -48,5 +54,8 @@ REACTIONS: Reactions = {
     UploadReceived: [queue_check],
     CheckAsked: [queue_check],
     UploadChecked: [follow_versions, tell_sender],
-    **{one: [follow_versions] for one in (VersionPublished, VersionWithdrawn, VersionErased, VersionDiscarded)},
+    **{
+        one: [follow_versions]
+        for one in (VersionPublished, VersionWithdrawn, VersionRestored, VersionErased, VersionDiscarded)
+    },
 }

@@ -84,6 +84,23 @@ def withdraw_version(request: Request, public_id: str, number: str) -> HttpRespo
 
 
 @login_required
+def restore_version(request: Request, public_id: str, number: str) -> HttpResponse:
+    """Serve a withdrawn version again."""
+    version = find_version(request, public_id, number)
+    require(policies.can_restore_version(request.actor, version))
+    return answer_form(
+        request,
+        WithdrawalForm(posted(request)),
+        partial(actions.restore_version, version=version),
+        title=_("Publish “%(name)s” again?") % {"name": version},
+        lede=_("It returns as it was. The public record keeps that it was withdrawn."),
+        button=_("Publish again"),
+        back=link_thing(version.dataset),
+        done=_("The version is public again."),
+    )
+
+
+@login_required
 def set_rules(request: Request) -> HttpResponse:
     """Decide what holds for the catalogue of the place."""
     place = request.jurisdiction

@@ -28,6 +28,7 @@ _CHANGES = (
     versions.VersionPublished.name,
     versions.ColumnsCorrected.name,
     versions.VersionWithdrawn.name,
+    versions.VersionRestored.name,
     versions.VersionErased.name,
 )
 _BODY, _MERGED_INTO = "institution__public_id", "institution__merged_into__public_id"

@@ -112,5 +112,6 @@ def _allow_steps(request: Request, version: Version) -> dict[str, Any]:
     return {
         "describe": policies.can_describe_columns(request.actor, version),
         "withdraw": policies.can_withdraw_version(request.actor, version),
+        "restore": policies.can_restore_version(request.actor, version),
         "erase": policies.can_erase_version(request.actor, version),
     }
