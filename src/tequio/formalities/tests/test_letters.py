@@ -200,6 +200,7 @@ def test_a_withdrawn_letter_is_corrected_in_private_and_returns_saying_so(world,
     keeper.post(letter.address("withdraw_letter"), {"reason": "Tenía un domicilio."})
     assert [letter.address(one) in keeper.get(page).text for one in ("change_letter", "publish_letter")] == [True, True]
     assert all("Tenía un domicilio." in keeper.get(one).text for one in (page, letter.address("publish_letter")))
+    assert ">Volver a publicar<" in keeper.get(page).text
     actions.change_letter(letter=letter, values={"text": "Ya sin domicilio."}, **who)
     if voided:
         actions.void_letter(letter=letter, reason=voided, **who)

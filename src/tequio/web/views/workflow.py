@@ -63,7 +63,7 @@ class WorkflowPages:
         flow, buttons = copy(self.workflow), Buttons(revision=item.revision)
         flow.can_keep = cache(flow.can_keep)  # each step asks it, and it may cost a query
         steps = ("restore", "erase") if item.is_withdrawn else ("change", "withdraw")
-        for step in steps if item.is_public else ("publish", "change", "delete"):
+        for step in steps if item.is_public else ("restore" if item.is_withdrawn else "publish", "change", "delete"):
             if not getattr(flow, f"can_{step}")(request.actor, item):
                 continue
             if step in {"publish", "restore", "delete"} and (obstacle := flow.find_obstacle(item, step, now())):
