@@ -26,7 +26,7 @@ from tequio.kit import clock
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
 from tequio.people.tests.kept import kept
-from tequio.people.tests.rows import DAY, HOUR, reread
+from tequio.people.tests.rows import DAY, HOUR, put, reread
 from tequio.record import queries as record
 from tests.refusals import denied, refused
 
@@ -383,3 +383,8 @@ def test_the_post_of_a_guest_is_corrected_in_the_open_until_the_act(w, client):
     acts.freeze_act(**w.by)
     with denied("addendum"):
         actions.correct_guest(attendee=guest, title="Otra", reason="Tarde.", **w.by)
+
+
+def test_a_name_that_ends_with_a_full_stop_gets_no_second_one(w):
+    put(w.arrivals[5].attendee, institution="Vecinas, A.C.")
+    assert "Vecinas, A.C.\n" in correct(w, wrong=[w.arrivals[5]]) + "\n"

@@ -105,8 +105,10 @@ def _shorten(words: str) -> str:
 
 def _tell_change(steps: Mapping[int, Step], step: Step, change: Mapping[str, Any]) -> str:
     if who := step.attendee:
-        named = ", ".join(filter(None, (who.name, who.title, who.institution)))
-        said = {"kind": step.get_kind_display(), "who": named + (" · " + _("remotely")) * step.is_remote}
+        named = (
+            ", ".join(filter(None, (who.name, who.title, who.institution))) + (" · " + _("remotely")) * step.is_remote
+        )
+        said = {"kind": step.get_kind_display(), "who": named.removesuffix(".")}
         if change["fate"] == Fate.STRUCK:
             return _("Struck out. %(kind)s: %(who)s.") % said
         return _("Added. %(kind)s: %(who)s. Since: %(moment)s.") % (
