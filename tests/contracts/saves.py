@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import timedelta
+from datetime import date, timedelta
 from types import SimpleNamespace
 from typing import Any
 
@@ -320,6 +320,9 @@ SAVES: dict[tuple[str, str], Save] = {
     ),
     ("succession.citation-corrected", "correct_citation"): lambda world, by: correct_citation(
         succession=world.succession, decree={"gazette": " Otra  gaceta"}, reason=f"Otra razón: {by['at']}", **by
+    ),
+    ("succession.day-corrected", "correct_citation"): lambda world, by: correct_citation(
+        succession=world.succession_announced, decree={}, ends_on=date(2041, 1, 1), reason=str(by["at"]), **by
     ),
     ("practices.ceremony-set", "set_ceremony"): lambda world, by: rulings.set_ceremony(
         ruling=world.ruling, ceremony=" Otro  foro", ceremony_on=world.ruling.ceremony_on, venue="Patio", **by

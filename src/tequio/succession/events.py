@@ -102,3 +102,17 @@ class CitationCorrected(Fact):
 
     text: str
     why: str
+
+
+class DayCorrected(Fact):
+    """An announced succession has another day, and perhaps another citation; `why` is the SHA-256 of the reason."""
+
+    name = "succession.day-corrected"
+    topic = Topic.PEOPLE
+    sentence = _("%(actor)s corrected the day on which %(institution)s will end: it is %(ends_on)s.")
+    shown = CitationCorrected.shown
+
+    institution: str
+    ends_on: date
+    text: str
+    why: str

@@ -24,7 +24,7 @@ _NAME_LENGTH = 200
 class _DecreeForm(RefusableForm):
     """How a decree is cited."""
 
-    NEEDED = ("decree_url", "upload")
+    NEEDED: tuple[str, ...] = ("decree_url", "upload")
     decree_title = forms.CharField(label=_("Title of the decree"), max_length=600, widget=list_box(3))
     gazette = forms.CharField(
         label=_("Gazette that published it"), help_text=_("With its number and section, if it has any."), max_length=200

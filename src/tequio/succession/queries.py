@@ -15,7 +15,7 @@ from tequio.people.models import Institution, Tenure
 from tequio.people.queries import institution_and_merged
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
-from tequio.succession.events import SuccessionAnnounced, SuccessionEnacted
+from tequio.succession.events import DayCorrected, SuccessionAnnounced, SuccessionEnacted
 from tequio.succession.models import OtherSuccessor, Passed, Succession
 from tequio.succession.vocab import CITATION, SuccessionState
 
@@ -88,7 +88,7 @@ def sum_up_news(after: int, until: int) -> Iterator[Summary]:
 
 def list_former_days(succession: Succession) -> list[date]:
     """Return the other days for which it had been announced, as its facts tell them."""
-    facts = record.entries_of(succession.urn).filter(type=SuccessionAnnounced.name)
+    facts = record.entries_of(succession.urn).filter(type__in=[SuccessionAnnounced.name, DayCorrected.name])
     return sorted(
         {date.fromisoformat(one.stated.data["ends_on"]) for one in facts if one.stated} - {succession.ends_on}
     )

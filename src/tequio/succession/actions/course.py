@@ -139,20 +139,22 @@ def correct_citation(
     before = queries.write_text(succession)
     _cite_decree(succession, decree, actor, at)
     if ends_on and ends_on != succession.ends_on:
-        _announce_day(succession, ends_on, actor, at)
+        return _correct_day(succession, ends_on, reason, actor, at)
     if queries.write_text(succession) == before:
         return succession
     return WORKFLOW.save_revision(succession, reason, None, actor, at)
 
 
-def _announce_day(succession: Succession, day: date, actor: Actor, at: datetime) -> None:
-    """Announce it anew, for another day to come."""
+def _correct_day(succession: Succession, day: date, reason: str, actor: Actor, at: datetime) -> Succession:
     require(policies.can_call_off(actor, succession))
     if day <= succession.jurisdiction.day_of(at):  # it would take effect, for good, without its review
         raise Refused("ends_on", _("Give a day to come. If it has come, call off the succession and record it anew."))
     succession.ends_on = day
     WORKFLOW.check_ready(succession, at)
-    record(WORKFLOW.build_event(events.SuccessionAnnounced, succession), actor=actor, at=at)
+    succession.count_change(reason, None)
+    succession.save()
+    record(WORKFLOW.build_event(events.DayCorrected, succession), actor=actor, at=at)
+    return succession
 
 
 def _take_effect(succession: Succession, actor: Actor, at: datetime) -> None:

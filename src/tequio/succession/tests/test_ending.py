@@ -342,8 +342,9 @@ def test_a_wrong_day_is_corrected_while_it_is_only_announced(w, at):
         w.chief.post(step("correct", made), sent | {"ends_on": TODAY + 2 * DAY})
 
     assert all(one in read(made) for one in ("14 de junio de 2023", sent["reason"], "para el 7 de abril de 2024"))
-    _first, again, why = (one.stated.data for one in record.entries_of(made.urn).order_by("pk") if one.stated)
-    assert (again["ends_on"], {again["text"], why["text"]}) == ("2023-06-14", {hash_text(read(step("text", made)))})
+    _first, again = (one.stated.data for one in record.entries_of(made.urn).order_by("pk") if one.stated)
+    assert (again["ends_on"], again["text"]) == ("2023-06-14", hash_text(read(step("text", made))))
+    assert again["why"] == hash_text(sent["reason"])
     assert actions.enact_succession(succession=made, actor=SYSTEM, at=at + 2 * DAY).enacted_at
     assert "ends_on" not in w.chief.get(step("correct", made)).context["form"].fields
     with pytest.raises(Denied):

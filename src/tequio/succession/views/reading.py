@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.views.decorators.http import require_safe
@@ -33,12 +35,18 @@ def show_succession(request: Request, public_id: str) -> HttpResponse:
         unstaffed=queries.find_unstaffed(heirs, on=request.jurisdiction.day_of(now())),
         mark=record.about(found.urn) if found.is_public else None,
         former_days=queries.list_former_days(found) if found.reason else [],
-        may_publish=policies.can_change_draft(request.actor, found),
-        obstacle="" if found.is_public else actions.WORKFLOW.find_obstacle(found, "publish", now()),
-        may_call_off=policies.can_call_off(request.actor, found),
-        may_renew=found.is_withdrawn and policies.can_end_institution(request.actor, found.institution),
-        may_correct=policies.can_correct_citation(request.actor, found),
+        **_tell_ways(request, found),
     )
+
+
+def _tell_ways(request: Request, found: Succession) -> dict[str, Any]:
+    return {
+        "may_publish": policies.can_change_draft(request.actor, found),
+        "obstacle": "" if found.is_public else actions.WORKFLOW.find_obstacle(found, "publish", now()),
+        "may_call_off": policies.can_call_off(request.actor, found),
+        "may_renew": found.is_withdrawn and policies.can_end_institution(request.actor, found.institution),
+        "may_correct": policies.can_correct_citation(request.actor, found),
+    }
 
 
 @require_safe
