@@ -41,4 +41,25 @@ def test_corrections_of_events_and_lessons_are_held_against_the_record(world: Si
 
     accused = str(named(look(world)))
     assert all(one.urn in accused for one in (met, alone, task))
-    assert "restorations" in accused
+    assert "cancellations" in accused
+
+
+def test_no_earlier_change_of_an_event_can_be_dropped_or_reworded(world: SimpleNamespace) -> None:
+    by, events = {"actor": world.coordination, "at": MONDAY}, [forum(world, MONDAY, days=3) for _each in range(3)]
+    for met in events:
+        for turn in "12":
+            actions.WORKFLOW.change(item=met, values={"venue": f"Sala {turn}"}, reason=f"Sala {turn}.", **by)
+            actions.WORKFLOW.withdraw(item=met, reason=f"Ida {turn}.", **by)
+            actions.WORKFLOW.restore(item=met, reason=f"Vuelta {turn}.", **by)
+        met.refresh_from_db()
+    keeper.settle(at=MONDAY)
+    assert named(look(world)) == []
+
+    del events[0].changes[0]
+    events[1].changes[1]["cancelled_for"] = events[2].changes[1]["why"] = "Otra."
+    Gathering.objects.bulk_update(events, ["changes"])
+    for one in caches.all():
+        one.clear()
+
+    accused = str(named(look(world)))
+    assert [one for one in events if one.urn not in accused] == []

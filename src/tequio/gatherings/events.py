@@ -138,7 +138,13 @@ class GatheringCancelled(Fact):
     name = "gatherings.gathering-cancelled"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s cancelled the event of %(on)s.")
-    shown = (Shown("gatherings", says={"on": "on", "state": just("cancelled")}),)
+    shown = (
+        Shown(
+            "gatherings",
+            says={"on": "on", "state": just("cancelled"), "cancellations.#": Plus(1)},
+            cites={"cancellations.last.reason": "why"},
+        ),
+    )
 
     on: date
     why: str
@@ -153,8 +159,8 @@ class GatheringRestored(Fact):
     shown = (
         Shown(
             "gatherings",
-            says={"on": "on", "state": just("announced"), "restorations.#": Plus(1)},
-            cites={"restorations.0": "why"},
+            says={"on": "on", "state": just("announced"), "cancellations.#": Plus(0)},
+            cites={"cancellations.last.taken_back": "why"},
         ),
     )
 

@@ -144,6 +144,19 @@ class AttendanceOut(Schema):
     unsaid: int = Field(description="Not said")
 
 
+class CancellationOut(Schema):
+    """One time that an event was cancelled."""
+
+    reason: str = Field(description="Why it was cancelled")
+    taken_back: str = Field(description="Why that was taken back; empty while it holds")
+
+
+def _list_cancellations(one: Gathering) -> list[CancellationOut]:
+    told = [(change["cancelled_for"], change["why"]) for change in one.changes if "cancelled_for" in change]
+    told += [(one.reason, "")] if one.state == State.CANCELLED else []
+    return [CancellationOut(reason=reason, taken_back=back) for reason, back in told]
+
+
 def _describe_attendance(one: Gathering) -> list[AttendanceOut]:
     return [AttendanceOut(**{name: getattr(row, name) for name in ("sector", *COUNTS)}) for row in one.attendance.all()]
 
@@ -189,10 +202,10 @@ GATHERINGS = PublicList(
         Column("venue", _("Place")),
         Column("state", _("State"), State, cell=_mark_status, meaning=_("announced, reported or cancelled")),
         Column(
-            "restorations",
-            _("Why each cancellation was taken back, the newest first"),
-            list[str],
-            lambda one: [change["why"] for change in one.history if "cancelled_for" in change],
+            "cancellations",
+            _("Each time that it was cancelled, the oldest first"),
+            list[CancellationOut],
+            _list_cancellations,
             where=API,
         ),
         Column("women", _("People: women"), int, _people_reader("women"), where=FILES),

@@ -136,6 +136,8 @@ _FIELDS = {
     "caveat": _("what its headline says of amendments"),
     "is_owed": _("whether it is owed"),
     "corrections": _("corrections"),
+    "cancellations": _("cancellations"),
+    "taken_back": _("why it was taken back"),
     "rule": _("who approves an amendment"),
     "shortenings": _("shortenings"),
     "was_due": _("its earlier last day"),

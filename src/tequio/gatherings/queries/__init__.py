@@ -250,7 +250,7 @@ def find_conveners(urns: Iterable[str]) -> dict[str, frozenset[int]]:
 def gathering_document(gathering: Gathering) -> dict[str, Any]:
     """Return the public text of a gathering: what its facts cite.
 
-    Cancelling cites none: the text of what was announced stands.
+    Cancelling, and taking that back, cite none: the text of what was announced stands.
     """
     told: dict[str, Any] = {
         "type": "gathering",
@@ -271,6 +271,8 @@ def gathering_document(gathering: Gathering) -> dict[str, Any]:
     # Left out where empty: a text that was cited before these existed keeps its bytes.
     later = ("presence", "region", "on_implementation", "is_for_servants")
     told |= {name: said for name in later if (said := getattr(gathering, name))}
+    if corrections := [one for one in gathering.changes if "cancelled_for" not in one]:
+        told["corrections"] = corrections
     if gathering.is_reported:
         told |= gathering.minute | {
             "summary": gathering.summary,
