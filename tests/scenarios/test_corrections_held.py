@@ -92,7 +92,7 @@ def test_accepts_a_recount_and_not_the_figures_that_it_replaced(look: Callable[[
     Vote.objects.filter(pk=stands.vote_id).update(yes=6)
     assert stands.vote.urn in look()
     session.log.filter(kind="recount").delete()
-    assert "roll_correction" in look()
+    assert "corrections.#" in look()
 
 
 def test_accepts_corrected_counts_and_not_that_one_is_hidden(look: Callable[[], str], at: datetime) -> None:
@@ -107,8 +107,11 @@ def test_accepts_corrected_counts_and_not_that_one_is_hidden(look: Callable[[], 
 
     Vote.objects.filter(pk=stands.pk).update(method="unanimity")
     assert stands.urn in look()
-    session.log.filter(kind="retally").delete()
-    assert "vote_correction" in look()
+    first = session.log.filter(pk=session.log.filter(kind="retally").earliest("number").pk)
+    first.update(text="Otra.")
+    assert "corrections.0.reason" in look()
+    first.delete()
+    assert "corrections.#" in look()
 
 
 def test_accepts_a_corrected_sheet_and_what_followed_and_not_one_that_hides_it(look: Any, at: datetime) -> None:

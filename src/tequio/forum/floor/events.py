@@ -10,12 +10,17 @@ from django.utils.translation import gettext_lazy as _
 from tequio.forum.floor.vocab import StepKind, VoteResult
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn, show_heir
-from tequio.kit.shown import SUBJECT, Shown, Text, just, tenant
+from tequio.kit.shown import SUBJECT, Plus, Shown, Sources, Text, just, tenant
 from tequio.kit.topic import Topic
 
 _COUNTS = ("method", "yes", "no", "abstain", "result", "present", "needed", "casting")
 _WORDS = ("session", "number", "kind", "text", "responsible", "due_on", "observations_until")
 _TEXT = Text(says={name: name for name in _WORDS})
+
+
+def _show_correction(of: str) -> Shown:
+    says: Sources = {"corrections.#": Plus(1), "corrections.last.of": just(of)}
+    return Shown("sessions", says=says, cites={"corrections.last.reason": "why"})
 
 
 class StepNoted(Trace):
@@ -129,7 +134,7 @@ class RollCorrected(Fact):
     sentence = _(
         "%(actor)s corrected the roll call of a session. Votes counted again: %(recounted)s; annulled: %(annulled)s."
     )
-    shown = (Shown("sessions", cites={"roll_correction": "why"}),)
+    shown = (_show_correction("roll"),)
 
     present: int
     seats: int
@@ -146,7 +151,7 @@ class VoteCorrected(Fact):
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s corrected the count of a vote.")
     shown = (
-        Shown("sessions", cites={"vote_correction": "why"}),
+        _show_correction("vote"),
         Shown("votes", key={"urn": "vote"}, says={"method": "method"}),
     )
 

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date
 from operator import attrgetter
 
-from django.db.models import OuterRef, QuerySet, Subquery
 from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.sessions import queries
@@ -16,17 +15,6 @@ from tequio.web.lists import API, DATA, FILES, PAGE, Address, Badge, Column, Fil
 from tequio.web.process import Status
 from tequio.web.templatetags.tequio import day
 from tequio.web.ways import Link, Way
-
-
-def _list_sessions() -> QuerySet[Session]:
-    return queries.public_sessions().annotate(
-        roll_correction=_find_why("recount"), vote_correction=_find_why("retally")
-    )
-
-
-def _find_why(kind: str) -> Subquery:
-    corrected = Session.objects.filter(pk=OuterRef("pk"), log__kind=kind).order_by("-log__number")
-    return Subquery(corrected.values("log__text")[:1])
 
 
 def _first_call_urn(session: Session) -> str | None:
@@ -44,7 +32,7 @@ SESSIONS = PublicList(
     title=_("Sessions"),
     lede=_("When each body meets, what it will deal with, and what came of it."),
     empty=_("The sessions will be here once they are called. A body's secretary calls them from the body's page."),
-    rows=_list_sessions,
+    rows=queries.public_sessions,
     place="body__jurisdiction",
     columns=(
         Column("session", _("Permanent name"), Urn, attrgetter("urn"), where=FILES),
@@ -67,8 +55,6 @@ SESSIONS = PublicList(
         Column("objective", _("What for"), where=DATA),
         Column("on_implementation", _("It deals with how the action plan is carried out"), bool, where=DATA),
         Column("short_notice", _("Why the notice is short"), where=DATA),
-        Column("roll_correction", _("Why its roll call was last corrected"), str | None, where=API),
-        Column("vote_correction", _("Why the count of one of its votes was last corrected"), str | None, where=API),
         Column("state", _("State"), SessionState, cell=_mark_state),
         Column("url", _("Page"), Address, value=Session.get_absolute_url, where=FILES),
     ),
