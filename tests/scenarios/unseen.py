@@ -81,6 +81,10 @@ _DIRECTORIES = (
     "Directories: posts, roles, organisations, their names included, and whom a network approached; of "
     "institutions, their other names."
 )
+_CORRECTIONS = (
+    "Corrections: what their notes say stood before a recount or in a filled format, and the earlier titles of a role. "
+    "The history of changes keeps the first figures, and the fingerprints of those words."
+)
 _PLACES = (
     "Governments: the header of their pages, the rules by which they measure and, until they first change "
     "their settings, their holidays."
@@ -125,6 +129,11 @@ UNSEEN = (
     Unseen("it was seen to earlier", lambda w: edit(w.lesson, settled_on=date(2023, 1, 1)), _SOURCES),
     Unseen("a post is called otherwise", lambda w: edit(w.merge.kept_post, title="Otra"), _DIRECTORIES),
     Unseen("an office is called otherwise", lambda w: edit(w.coordination.office, title="Otra"), _DIRECTORIES),
+    Unseen(
+        "an office had another title",
+        lambda w: edit(w.liaison.office, corrections=[{"on": "2023-06-12", "was": "Otra", "reason": "Nada."}]),
+        _CORRECTIONS,
+    ),
     Unseen("an institution has one more name", lambda w: edit(w.unused, aliases=["Otra"]), _DIRECTORIES),
     Unseen("an organisation is called otherwise", lambda w: edit(w.organisation, name="Otra"), _DIRECTORIES),
     Unseen("an organisation does something else", lambda w: edit(w.organisation, about="Otra cosa"), _DIRECTORIES),
