@@ -28,7 +28,7 @@ _CORRECTED = {"recount": "roll", "retally": "vote"}
 class SessionCorrectionOut(Schema):
     """One correction of what was noted in a session."""
 
-    of: Literal["roll", "vote"] = Field(description="What was corrected: the roll call, or the count of a vote")
+    kind: Literal["roll", "vote"] = Field(description="What was corrected: the roll call, or the count of a vote")
     reason: str = Field(description="Why")
 
 
@@ -41,7 +41,7 @@ _CORRECTIONS = Column(
     "corrections",
     _("Each correction of its roll call or of a vote, the oldest first"),
     list[SessionCorrectionOut],
-    lambda one: [{"of": _CORRECTED[step.kind], "reason": step.text} for step in one.corrections],
+    lambda one: [{"kind": _CORRECTED[step.kind], "reason": step.text} for step in one.corrections],
     where=API,
 )
 

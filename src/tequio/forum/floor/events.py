@@ -18,8 +18,8 @@ _WORDS = ("session", "number", "kind", "text", "responsible", "due_on", "observa
 _TEXT = Text(says={name: name for name in _WORDS})
 
 
-def _show_correction(of: str) -> Shown:
-    says: Sources = {"corrections.#": Plus(1), "corrections.last.of": just(of)}
+def _show_correction(kind: str) -> Shown:
+    says: Sources = {"corrections.#": Plus(1), "corrections.last.kind": just(kind)}
     return Shown("sessions", says=says, cites={"corrections.last.reason": "why"})
 
 
