@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 import re
 from collections.abc import Mapping
 from datetime import UTC, datetime
@@ -126,3 +127,12 @@ def value_text(value: Any) -> str:
         return "—"
     plain = value if isinstance(value, str) else _plain_value(value)
     return plain if isinstance(plain, str) else canonical(plain).decode()
+
+
+def read_objects(text: str) -> list[dict[str, Any]]:
+    """Return the objects that a value holds as JSON; none if it is anything else."""
+    try:
+        found = json.loads(text)
+    except ValueError:
+        return []
+    return [one for one in (found if isinstance(found, list) else [found]) if isinstance(one, dict)]

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import json
 from collections.abc import Iterable, Mapping
 from typing import Any
 
@@ -10,7 +9,7 @@ from tequio.kit.tongue import Phrase, Value
 from tequio.kit.tongue import gettext_noop as _
 from tequio.replay.fold import Fold
 from tequio.replay.promises import EVERYWHERE
-from tequio.replay.values import canonical_text, cut_alike, value_text
+from tequio.replay.values import canonical_text, cut_alike, read_objects, value_text
 
 _LONGEST = 80  # letters of a name
 _JSON = ("{", "[")
@@ -287,7 +286,7 @@ _CODES = {
     "": _("nothing"),
     "—": _("nothing"),
 }
-_OWN_NAMES = ("title", "text", "name", "theme")
+_OWN_NAMES = ("title", "text", "name", "theme", "objective")
 _ABOUT = (
     "milestone", "contribution", "thing", "institution", "commitment", "dataset", "network", "consultation",
     "jurisdiction",
@@ -327,21 +326,13 @@ def name_row(item: Mapping[str, Any]) -> str:
 
 def _write_objects(recorded: str, shown: str) -> tuple[str, str]:
     """Return what some objects of each side are called; where they are called alike, the first value that differs."""
-    one, other = _read_objects(recorded), _read_objects(shown)
+    one, other = read_objects(recorded), read_objects(shown)
     names = [", ".join(filter(None, map(name_row, objects))) for objects in (one, other)]
     if not one or not other or names[0] != names[1]:
         return names[0] or _cut_objects(recorded), names[1] or _cut_objects(shown)
     first, second = one[0], other[0]
     unlike = [name for name in {**first, **second} if _write_value(first.get(name)) != _write_value(second.get(name))]
     return _write_value(first.get(unlike[0])), _write_value(second.get(unlike[0]))
-
-
-def _read_objects(text: str) -> list[dict[str, Any]]:
-    try:
-        found = json.loads(text)
-    except ValueError:
-        return []
-    return [one for one in (found if isinstance(found, list) else [found]) if isinstance(one, dict)]
 
 
 def _write_value(value: Any) -> str:

@@ -13,6 +13,7 @@ from tequio.replay.findings import findings
 from tequio.replay.fold import Fold
 from tequio.replay.report import write_report
 from tequio.replay.values import cut_alike
+from tequio.replay.words import name_row
 from tequio.tlog.finding import UNVERIFIABLE, Finding, false, matches, unproven
 
 LEAF = "urn:tequio:nl:milestone:0000000001"
@@ -95,3 +96,7 @@ def test_an_error_is_said_in_the_tongue_of_the_report() -> None:
 
     assert (found.say(), found.values["why"]) == ("https://a.example/ answered 500",) * 2
     assert found.say(spoken("es")) == "https://a.example/ respondió 500"
+
+
+def test_a_session_is_called_by_its_objective_and_not_by_its_place() -> None:
+    assert name_row({"jurisdiction": "urn:tequio:nl:jurisdiction:a", "objective": "Votar"}) == "Votar"
