@@ -103,7 +103,7 @@ class WorkshopForm(RefusableForm):
 
     def __init__(self, data: Any, *, place: Jurisdiction, gathering: Gathering | None = None, **kwargs: Any) -> None:
         super().__init__(data, **kwargs)
-        self.gathering = gathering
+        self.gathering, self.question = gathering, ""
         fields: Any = self.fields
         fields["venue"].is_needed = fields["url"].is_needed = True
         own = Q(pk__in=Workshop.objects.filter(gathering=gathering).values("stage"))
@@ -131,7 +131,13 @@ class WorkshopForm(RefusableForm):
         day = self.cleaned_data.get("on")
         if self.gathering and day and (question := describe_move(self.gathering, day, now())):
             self.ask_first(question, _("Yes, change the date"))
+            self.question = question
         return self.cleaned_data
+
+    def asks_of_move(self) -> bool:
+        """Tell whether it came back with its question, which already says who will be told."""
+        errors = self.non_field_errors()  # cleaning asks the question
+        return self.question in errors
 
     @property
     def arguments(self) -> dict[str, Any]:

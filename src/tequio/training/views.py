@@ -67,7 +67,7 @@ def edit_workshop(request: Request, public_id: str) -> HttpResponse:
     require(can_edit_gathering(request.actor, met))
     form = forms.WorkshopForm(posted(request), place=request.jurisdiction, gathering=met)
     save, back = partial(actions.change_workshop, gathering=met), Link(met, met.get_absolute_url())
-    told = warn_of_mails(met, clock.now())
+    told = [] if form.asks_of_move() else warn_of_mails(met, clock.now())
     return answer_form(
         request, form, save, title=met.title, warnings=told, back=back, done=_("It was saved."), then=redirect
     )

@@ -50,6 +50,7 @@ def test_a_move_is_asked_first_in_words_and_told_to_everybody_once(world):
     url, typed = world.met.address("training:edit"), {"on": "07/12/2023", "reason": "Cambió la sede."}
     asked = worlds.send_form(world.browser, url, **typed)
     assert "Nueva fecha: 7 de diciembre de 2023. Se avisará por correo a 8 personas" in asked.text
+    assert "Antes de seguir" not in asked.text  # which would say it again, or the opposite of a day that has passed
     assert read_letters("") == []
     (form,) = html.fromstring(asked.text).xpath("//main//form")
     sent = dict(form.form_values()) | {form.xpath(".//input[starts-with(@name, 'sure_')]/@name")[0]: "on"}
