@@ -167,7 +167,8 @@ def write_records(file: IO[bytes], shape: str, named: Sequence[Column], rows: It
     if shape == "xlsx":
         head, body, meanings, told = _lay_workbook(named, rows)
         sheets = [LongSheet(_("Answers"), head, body), LongSheet(_("Dictionary"), meanings, told)]
-        write_workbook(file, sheets, notes=[_("Duplicates that were merged are left out.")], notes_name=_("Notes"))
+        left_out = _("Merged duplicates are left out, and so are answers that a correction replaced.")
+        write_workbook(file, sheets, notes=[left_out], notes_name=_("Notes"))
         return
     text = io.TextIOWrapper(file, encoding="utf-8", newline="")
     if shape == "csv":

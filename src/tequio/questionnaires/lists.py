@@ -75,7 +75,7 @@ QUESTIONNAIRES = PublicList(
         Column("state", _("State"), Annotated[State, code_schema(State)], meaning=_("Whether it takes answers")),
         Column("is_public", _("Whether everybody reads what institutions answer"), bool, where=DATA),
         Column("received", _("Answers"), int | None, _tell_received, where=PAGE | FILES),
-        Column("merged", _("Duplicates that were merged, and do not count"), int, where=DATA),
+        Column("merged", _("Answers that do not count: merged duplicates, and corrected ones"), int, where=DATA),
         Column(
             "versions", _("Its published versions, the newest first"), list[VersionOut], _describe_versions, where=API
         ),

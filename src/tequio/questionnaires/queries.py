@@ -9,7 +9,7 @@ from datetime import date, datetime
 from itertools import groupby
 from typing import Any
 
-from django.db.models import Case, Count, IntegerField, OuterRef, Prefetch, Q, QuerySet, Subquery, Sum, When
+from django.db.models import Case, Count, F, IntegerField, OuterRef, Prefetch, Q, QuerySet, Subquery, Sum, When
 from django.db.models.functions import Coalesce
 
 from tequio.kit import secret, urn
@@ -23,6 +23,8 @@ from tequio.questionnaires import checks, conditions, document
 from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Rules, Section, Version
 from tequio.questionnaires.vocab import SECONDS, USUAL_SECONDS, ResponseState, State
 from tequio.record.queries import Resolved
+
+CORRECTED = Q(merged_into__corrects=F("pk"))  # a response that was merged into its own correction, so no duplicate
 
 
 @dataclass(frozen=True)
@@ -72,7 +74,7 @@ def questionnaires_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Ques
 
 
 def with_counts(found: QuerySet[Questionnaire]) -> QuerySet[Questionnaire]:
-    """Add how many answers each received, and how many more were merged as duplicates."""
+    """Add how many answers each received, and how many more were merged: duplicates, and what was corrected."""
     counted = Q(versions__responses__state=ResponseState.SUBMITTED, versions__responses__merged_into=None)
     return found.annotate(
         received=Count("versions__responses", filter=counted), merged=Count("versions__responses__merged_into")
@@ -80,8 +82,13 @@ def with_counts(found: QuerySet[Questionnaire]) -> QuerySet[Questionnaire]:
 
 
 def count_merged(questionnaire: Questionnaire) -> int:
-    """Count the duplicates that were merged; everybody may know, so that no answer is dropped unseen."""
+    """Count the duplicates and what was corrected; everybody may know, so that no answer is dropped unseen."""
     return Response.objects.filter(version__questionnaire=questionnaire, merged_into__isnull=False).count()
+
+
+def count_corrected(questionnaire: Questionnaire) -> int:
+    """Count those of the merged responses that gave way to their own correction."""
+    return Response.objects.filter(CORRECTED, version__questionnaire=questionnaire).count()
 
 
 def versions_of(questionnaire: Questionnaire) -> list[Version]:

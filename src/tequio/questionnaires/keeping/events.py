@@ -14,7 +14,7 @@ class ResponsesMerged(Fact):
 
     name = "questionnaires.responses-merged"
     topic = Topic.PARTICIPATION
-    sentence = _("%(actor)s merged duplicate answers: %(count)s now, %(total)s in all.")
+    sentence = _("%(actor)s stopped counting duplicate or corrected answers: %(count)s now, %(total)s in all.")
     shown = (Shown("questionnaires", says={"merged": "total"}),)
 
     count: int
@@ -39,7 +39,7 @@ class ResponsesParted(Fact):
 
     name = "questionnaires.responses-parted"
     topic = Topic.PARTICIPATION
-    sentence = _("%(actor)s undid a merge. Answers that count again: %(count)s. Still merged: %(total)s.")
+    sentence = _("%(actor)s undid a merge. Answers that count again: %(count)s. Still not counted: %(total)s.")
     shown = (Shown("questionnaires", says={"merged": "total"}),)
 
     count: int

@@ -26,11 +26,13 @@ _ACCENTED = str.maketrans(
 )
 _MOST_WORDS = 6
 _SIGNS = (Sign.INSTITUTION, Sign.FINGERPRINT, Sign.NAME)
+_DUPLICATE = Q(merged_into__isnull=False) & (Q(merged_into__corrects=None) | ~queries.CORRECTED)
 _SORTS = {
     Sort.PAPER.value: Q(merged_into=None, channel=Channel.PAPER),
     Sort.WEB.value: Q(merged_into=None, channel=Channel.WEB),
     Sort.DISTINCT.value: Q(merged_into=None, is_distinct=True),
-    Sort.MERGED.value: Q(merged_into__isnull=False),
+    Sort.MERGED.value: _DUPLICATE,
+    Sort.CORRECTED.value: queries.CORRECTED,
 }
 
 
@@ -62,13 +64,14 @@ def sent_to(questionnaire: Questionnaire) -> ResponseQuerySet:
 
 
 def count_received(questionnaire: Questionnaire) -> dict[str, int]:
-    """Count what counts, of it what came on paper and what was erased, and what was merged."""
+    """Count what counts, of it what came on paper and what was erased; the duplicates, and what was corrected."""
     stands = Q(merged_into=None)
     return sent_to(questionnaire).aggregate(
         counted=Count("pk", filter=stands),
         paper=Count("pk", filter=stands & Q(channel=Channel.PAPER)),
         erased=Count("erased_at", filter=stands),
-        merged=Count("merged_into"),
+        merged=Count("pk", filter=_DUPLICATE),
+        corrected=Count("pk", filter=queries.CORRECTED),
     )
 
 
@@ -157,7 +160,7 @@ def compare_groups(groups: Sequence[Group]) -> list[Comparison]:
 
 def list_merges(questionnaire: Questionnaire) -> QuerySet[Any, Any]:
     """Return the merges that can be undone, the newest first: `merge_number`, `at`, `count`."""
-    merged = sent_to(questionnaire).filter(merged_into__isnull=False, erased_at=None)
+    merged = sent_to(questionnaire).filter(_DUPLICATE, erased_at=None)
     return merged.values("merge_number").annotate(at=Max("merged_at"), count=Count("pk")).order_by("-merge_number")
 
 

@@ -23,6 +23,7 @@ class Sort(models.TextChoices):
     WEB = "sitio", _("On the site")
     DISTINCT = "distintas", _("Marked as not duplicates")
     MERGED = "fusionadas", _("Merged as duplicates")
+    CORRECTED = "corregidas", _("Replaced by a correction")
 
 
 WARNING_DAYS = 14  # between the warning on the desk and the first erasure

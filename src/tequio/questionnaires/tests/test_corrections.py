@@ -42,6 +42,13 @@ def test_a_wrong_figure_is_sent_anew_and_counts_once(
     assert all(said in reader.get(first.get_absolute_url()).text for said in ("120", "Sobraba un cero.", copy))
     assert first.get_absolute_url() in reader.get(copy).text
     assert record.entries_of(asked.urn).filter(type="questionnaires.response-corrected").count() == is_public
+    shown = client_of(None).get(asked.get_absolute_url()).text
+    assert ("1 respuesta fue corregida" in shown, "duplicado" in shown) == (True, False)
+    chief, listed = client_of(world.coordination), reverse("questionnaires:received", args=["nl", asked.public_id])
+    told = chief.get(listed, {"ver": "corregidas"}).context
+    assert (told["counts"]["merged"], told["counts"]["corrected"]) == (0, 1)
+    assert (list(told["shown"]), list(told["merges"])) == ([first], [])
+    assert not chief.get(listed, {"ver": "fusionadas"}).context["shown"]
     with denied("not corrected here"):
         actions.begin_correction(response=first, reason="Otra vez.", **by)
     actions.close_questionnaire(questionnaire=asked, actor=world.coordination, at=that_day)

@@ -226,7 +226,7 @@ def test_answers_are_erased_after_a_warning_and_their_sums_stay(world: Any, at: 
     assert set(shells.values_list("name", "sex", "fingerprint", "sha256", "token_hash")) == {("", "", "", "", None)}
     after = results_of(asked, world.coordination)
     assert (after.counted, after.heard, after.tables[0].cells) == (7, before.heard, before.tables[0].cells)
-    assert queries.count_received(asked) == {"counted": 7, "paper": 7, "erased": 5, "merged": 1}
+    assert queries.count_received(asked) == {"counted": 7, "paper": 7, "erased": 5, "merged": 1, "corrected": 0}
     assert warned(60) == []
     with pytest.raises(Refused):
         actions.part_responses(questionnaire=asked, responses=[people[1]], actor=world.coordination, at=at)

@@ -40,7 +40,7 @@ def test_it_is_counted_and_searched_without_drafts(here: Any, at: datetime, vers
     [merged] = send(merged_into=web, channel="paper", is_distinct=True)
     gone = send(erased_at=at) + send(erased_at=at, merged_into=web) + send(state="draft")
 
-    assert queries.count_received(asked) == {"counted": 3, "paper": 1, "erased": 1, "merged": 2}
+    assert queries.count_received(asked) == {"counted": 3, "paper": 1, "erased": 1, "merged": 2, "corrected": 0}
     sorts = {"": [paper, web], "papel": [paper], "sitio": [web], "distintas": [web], "fusionadas": [merged]}
     assert {one: list(queries.search_received(asked, sort=one)) for one in sorts} == sorts
     words = {"NUNEZ camion": [paper], "cultura": [web], web.public_id: [web], "nunez cultura": []}

@@ -36,6 +36,7 @@ def questionnaire(request: Request, public_id: str) -> HttpResponse:
     version, owner = queries.version_in_force(found), queries.owner_of(found)
     may_manage = policies.can_manage_questionnaires(actor, request.jurisdiction)
     is_started_here = version is not None and found.audience != Audience.ASKED
+    corrected = (merged := queries.count_merged(found)) and queries.count_corrected(found)
     return page(
         request,
         "questionnaires/questionnaire.html",
@@ -43,7 +44,8 @@ def questionnaire(request: Request, public_id: str) -> HttpResponse:
         version=version,
         owner=owner,
         received=queries.responses_of(found, actor).count(),
-        merged=queries.count_merged(found),
+        merged=merged - corrected,
+        corrected=corrected,
         own=queries.response_of(found, actor),
         is_due=policies.can_answer_now(found, owner, clock.now()),
         may_start=is_started_here and policies.can_start_response(actor, found),
