@@ -1,4 +1,4 @@
-"""The wrong first day of a public call…"""
+"""The wrong first day of a public call, and a call closed by mistake."""
 
 from __future__ import annotations
 
@@ -61,3 +61,17 @@ def test_never_shuts_out_those_who_took_part(here: Any, at: datetime, client_of:
         actions.correct_first_day(opens_on=at.date() + DAY, **by)
     shown = client_of(here.coordination).get(call.get_absolute_url()).text
     assert (call.address("first_day") in shown, "Su primer día se queda" in shown) == (False, True)
+
+
+def test_what_was_closed_by_mistake_says_so_everywhere_and_opens_again(here: Any, at: datetime, client_of: Any) -> None:
+    call, browser, stranger = worlds.asking(here, at), client_of(here.coordination), client_of(None)
+    page, survey, again = call.get_absolute_url(), call.questionnaire.get_absolute_url(), "Reabrir la consulta"
+    assert (again in browser.get(page).text, "<span>Abierto</span>" in stranger.get(survey).text) == (False, True)
+    assert "Solo se puede reabrir" in browser.get(call.address("close")).text
+
+    browser.post(call.address("close"), {"reason": "Era otra."})
+
+    assert not any("<span>Abierto</span>" in browser.get(one).text for one in (survey, f"{survey}resultados/"))
+    assert all(again in browser.get(one).text for one in (page, call.address("extend")))
+    browser.post(call.address("extend"), {"closes_on": at.date() + 5 * DAY, "reason": "Se cerró por error."})
+    assert "<span>Abierto</span>" in stranger.get(survey).text

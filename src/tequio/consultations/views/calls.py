@@ -65,7 +65,8 @@ def extend_call(request: Request, public_id: str) -> HttpResponse:
     """Give a call a later last day."""
     call = find_call(request, public_id)
     require(policies.can_extend_consultation(request.actor, call))
-    title, day = _("Extend the consultation"), write_day(call.closes_on)
+    is_running, day = policies.can_close_consultation(request.actor, call, now()), write_day(call.closes_on)
+    title = _("Extend the consultation") if is_running else _("Open the consultation again")
     form = forms.ExtensionForm(posted(request))
     question_long_period(form, since=request.jurisdiction.day_of(now()), after=call.closes_on)
     return answer_form(
@@ -106,6 +107,7 @@ def close_call(request: Request, public_id: str) -> HttpResponse:
         partial(actions.close_consultation, consultation=call),
         title=title,
         lede=_("If you close it, nobody can take part from now on. Otherwise it closes by itself after its last day."),
+        warnings=[Link(_("It can be opened again only until its results are published."), "")],
         button=title,
         is_danger=True,
         back=link_to(call),
