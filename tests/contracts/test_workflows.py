@@ -185,7 +185,8 @@ def test_a_withdrawal_is_taken_back_in_the_open(standing: SimpleNamespace, flow:
     assert (again.stands, again.reason.endswith("Motivo: Se retiró por error.")) == (True, True)
     assert all(one in keeper.read_page(Client()) for one in ("Se había retirado", "Se retiró por error."))
 
-    flow.save_revision(flow.lock(again), "Una errata.", None, keeper.actor, AT)
+    for reason in ("Una coma.", "Una errata."):
+        flow.save_revision(flow.lock(again), reason, None, keeper.actor, AT)
     page = keeper.read_page(Client())
     day = write_day(again.jurisdiction.day_of(AT))
     keeps_every_reason = "Una errata." in page and "Se retiró por error." in page

@@ -284,9 +284,11 @@ class Workflow(Generic[T]):
 
     def save_revision(self, item: T, reason: str, revision: int | None, actor: Actor, at: datetime, **known: Any) -> T:
         """Save a locked item that changed, and state it: once it is public, as a correction with its reason."""
+        former = item.reason
         item.count_change(reason, revision)
         if item.is_public and self.corrected:
-            item.reason = " ".join([item.reason, *self._describe_withdrawals(item)])
+            with translation.override(settings.LANGUAGE_CODE):
+                item.reason = " ".join([item.reason, *self._describe_withdrawals(item, former + reason)])
             return self._record(self.corrected, item, actor, at, **known)
         item.save()
         audit(self.build_event(self.drafted, item, after={"title": str(item)}), actor=actor, at=at)
@@ -299,18 +301,17 @@ class Workflow(Generic[T]):
         known |= item.envelope | more | self.describe_facts(item)
         return kind(**{name: one() if callable(one) else one for name, one in known.items() if name in asked})
 
-    def _describe_withdrawals(self, item: T) -> list[str]:
+    def _describe_withdrawals(self, item: T, reasons: str) -> list[str]:
         """Say on which days it had been withdrawn, for a correction takes the place of the reason that told so."""
-        is_first_change = item.revision == 1 and not self.restored  # a return would have counted as one
-        if is_first_change or not (self.withdrawn and self.corrected):
+        # Translators: the words with which every sentence about an earlier withdrawal begins.
+        if not (self.withdrawn and self.corrected and _("It had been withdrawn") in reasons):
             return []
         gone = self.withdrawn.name
         rows = entries_of(item.envelope["subject"]).filter(type__in=[gone, (self.restored or self.corrected).name])
         own = (one for one in rows if one.stated and item.urn in (one.subject, *one.stated.data.values()))
         told = dropwhile(lambda one: one.type == gone, own)  # the one that is being taken back has its own words
         days = sorted({item.jurisdiction.day_of(one.at) for one in told if one.type == gone})
-        with translation.override(settings.LANGUAGE_CODE):
-            return [_("(It had been withdrawn on %(day)s.)") % {"day": write_day(one)} for one in days]
+        return [_("(It had been withdrawn on %(day)s.)") % {"day": write_day(one)} for one in days]
 
     def _release(self, item: T, step: str, actor: Actor, at: datetime) -> T:
         item.move_to(item.PUBLISHED)
