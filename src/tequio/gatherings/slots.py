@@ -148,7 +148,7 @@ OUTLET = Outlet(
     find_coming,
     describe_gathering,
     {
-        *(f"gatherings:{one}" for one in ("create", "edit", "restore", "seating")),
+        *(f"gatherings:{one}" for one in ("create", "edit", "announce", "seating")),
         *(f"training:{one}" for one in ("create", "edit", "programme", "invitees")),
     },
 )
