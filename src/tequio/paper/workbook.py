@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping
+from contextlib import suppress
 from dataclasses import dataclass, replace
 from datetime import date, datetime, time
 from decimal import Decimal, InvalidOperation
@@ -12,15 +13,17 @@ from functools import cached_property
 from lxml import etree
 from lxml.etree import _Element as Element
 
+from tequio.kit import serial
 from tequio.kit.ordinal import name_column
 from tequio.kit.superscripts import LEVEL, SHIFTS, Position, apply_cell_font, spell_runs
-from tequio.paper import cell_dates
 from tequio.paper.package import Package, Unreadable, attribute, local_name, main_part, parse, relations, whole_number
 
 MOST_SHEETS = 100
 MOST_CELLS = 300_000  # with a value, in the whole file
 LAST_ROW, LAST_COLUMN = 1_048_576, 16_384
 _PLACE = re.compile(r"([A-Z]{1,3})([1-9][0-9]{0,6})")
+# Formats that a workbook names by number only, as far as they matter here: a share, a day or time, a month.
+_FORMATS = {9: "0%", 10: "0.00%", **dict.fromkeys(serial.BUILT_IN, "d"), 17: "mmm-yy"}
 
 Value = str | Decimal | bool | date | datetime | time | None
 
@@ -140,7 +143,7 @@ class _Reader:
         self.percents: set[int] = set()
         self.crossed: list[bool] = []
         self._read_styles()
-        self.epoch = cell_dates.WINDOWS
+        self.from_1904 = False
         self.left = MOST_CELLS
 
     def read(self) -> Workbook:
@@ -148,7 +151,7 @@ class _Reader:
         names: dict[str, str] = {}
         for part in self.root:
             if local_name(part) == "workbookPr" and attribute(part, "date1904") in ("1", "true"):
-                self.epoch = cell_dates.MAC
+                self.from_1904 = True
             elif local_name(part) == "definedNames":
                 names = {attribute(each, "name") or "": _stripped_text(each) for each in part}
             elif local_name(part) == "sheets":
@@ -174,20 +177,19 @@ class _Reader:
     def _read_styles(self) -> None:
         """Learn of each style whether it shows its number as a date, and whether it crosses its words out."""
         root = self._find_part("styles")
-        formats = cell_dates.list_formats()
+        formats = dict(_FORMATS)
         fonts: list[bool] = []
         shifts: dict[int, int] = {}
         for part in root if root is not None else ():
             if local_name(part) == "numFmts":
-                formats |= {
-                    whole_number(attribute(each, "numFmtId"), -1): attribute(each, "formatCode") for each in part
-                }
+                for each in part:  # a code as long as no one writes would only make the checks slow
+                    formats[whole_number(attribute(each, "numFmtId"), -1)] = (attribute(each, "formatCode") or "")[:255]
             elif local_name(part) == "fonts":
                 fonts = [_is_crossed(each) for each in part]
                 shifts = dict(enumerate(map(_read_shift, part)))
             elif local_name(part) == "cellXfs":
                 codes = [formats.get(whole_number(attribute(each, "numFmtId")), "") for each in part]
-                self.dated = [cell_dates.is_date(code) for code in codes]
+                self.dated = [bool(serial.kind_of_format(code)) for code in codes]
                 self.monthly = {at for at, code in enumerate(codes) if self.dated[at] and "d" not in _list_signs(code)}
                 self.percents = {at for at, code in enumerate(codes) if "%" in _list_signs(code)}
                 used = [whole_number(attribute(each, "fontId")) for each in part]
@@ -283,7 +285,7 @@ class _Reader:
         if kind == "b":
             return written.strip() in ("1", "true")
         if kind == "d":
-            return cell_dates.read_iso(written.strip())
+            return _read_iso(written.strip())
         return self._read_number(written.strip(), style)
 
     def _read_number(self, written: str, style: int) -> Value:
@@ -296,13 +298,31 @@ class _Reader:
         if not value.is_finite() or abs(value.adjusted()) > 320:
             return written
         if 0 <= style < len(self.dated) and self.dated[style]:
-            return cell_dates.read_serial(value, self.epoch)
+            with suppress(ValueError):  # a day that no calendar has stays a number
+                return _read_moment(serial.as_iso(written, serial.TIME, from_1904=self.from_1904) or "")
         return value
 
 
-def _list_signs(code: str | None) -> str:
+def _read_moment(written: str) -> date | time:
+    """Return a time of day, a day, or both, to the second."""
+    if "-" not in written:
+        return time.fromisoformat(written)
+    found = datetime.fromisoformat(written).replace(microsecond=0)
+    return found.date() if found.time() == time() else found
+
+
+def _read_iso(written: str) -> str | date | None:
+    """Read a date that is written out; what is none stays text."""
+    try:
+        found = datetime.fromisoformat(written)
+    except ValueError:
+        return written or None
+    return found.date() if found.time() == time() and "T" not in written else found
+
+
+def _list_signs(code: str) -> str:
     """Return a format without what it only prints."""
-    return re.sub(r'"[^"]*"|\[[^]]*\]|\\.', "", (code or "")[:255]).lower()
+    return re.sub(r'"[^"]*"|\[[^]]*\]|\\.', "", code).lower()
 
 
 def _is_crossed(element: Element) -> bool:

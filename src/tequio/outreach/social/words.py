@@ -11,6 +11,7 @@ from functools import lru_cache
 
 from tequio.kit import number, when
 from tequio.kit.event import json_value
+from tequio.kit.serial import DATE, as_iso
 from tequio.kit.text import fold
 from tequio.kit.words import roots, split_words
 from tequio.outreach.social.vocab import CALLED, FILLERS, LONGEST_LINE, NO_BASE, WITH_DECIMALS, Figure
@@ -18,7 +19,6 @@ from tequio.outreach.vocab import Network
 from tequio.tables.kinds.days import SERIAL
 from tequio.tables.kinds.reading import Order
 from tequio.tables.kinds.values import day_of
-from tequio.tables.reading.serial import DATE, as_iso
 from tequio.tables.weekdays import weekday_of
 
 _SCALES = {"k": 3, "mil": 3, "m": 6, "mill": 6, "millón": 6, "millones": 6}

@@ -8,6 +8,7 @@ from io import BytesIO
 
 import openpyxl
 import pytest
+from openpyxl.styles.numbers import BUILTIN_FORMATS, is_date_format
 
 from tequio.paper import reading, workbook
 from tequio.paper.package import Unreadable
@@ -66,6 +67,18 @@ def test_a_formula_is_never_computed() -> None:
     [row] = sheet_of(["=1+1", "=cmd|' /C calc'!A0"]).rows
 
     assert [(cell.value, cell.formula) for cell in row.cells] == [(None, "=1+1"), (None, "=cmd|' /C calc'!A0")]
+
+
+@pytest.mark.parametrize(("number", "code"), BUILTIN_FORMATS.items())
+def test_a_format_that_is_named_by_number_only_is_read_as_openpyxl_reads_it(number: int, code: str) -> None:
+    def fill(sheet: object) -> None:
+        sheet["A1"] = 45017  # type: ignore[index]
+        sheet["A1"].number_format = code  # type: ignore[index]
+
+    [cell] = book(fill).sheets[0].rows[0].cells
+
+    assert cell.value == (date(2023, 4, 1) if is_date_format(code) else Decimal(45017))
+    assert (cell.is_percent, cell.is_month) == ("%" in code, number == 17)
 
 
 def test_a_number_that_is_no_date_is_not_made_one() -> None:

@@ -9,7 +9,7 @@ import re
 from collections.abc import Collection
 from typing import NamedTuple
 
-from tequio.tables.reading import serial
+from tequio.kit import serial
 
 PERCENT = "%"
 _LONGEST = 255  # characters of a format that a spreadsheet takes

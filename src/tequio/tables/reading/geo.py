@@ -18,11 +18,12 @@ from dataclasses import dataclass
 from pathlib import Path
 from typing import IO, Any
 
+from tequio.kit import serial
 from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Finding, Severity, error, note, warning
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
-from tequio.tables.reading import archive, serial
+from tequio.tables.reading import archive
 from tequio.tables.reading.flat import tell_seen
 from tequio.tables.reading.geojson import WORDS as PLACES
 from tequio.tables.reading.package import too_wide

@@ -21,8 +21,8 @@ from pathlib import Path
 from typing import Any, BinaryIO, cast
 from xml.sax.saxutils import escape, quoteattr
 
+from tequio.kit import serial
 from tequio.kit.confinement import limit_process
-from tequio.tables.reading import serial
 from tequio.tables.reading.geojson import doubt_of
 from tequio.tables.reading.wkb import Wkb
 

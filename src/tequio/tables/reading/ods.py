@@ -5,10 +5,10 @@ from __future__ import annotations
 from contextlib import suppress
 from dataclasses import dataclass, field
 
+from tequio.kit import serial
 from tequio.kit.superscripts import LEVEL, Position
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import Limits, Unreadable
-from tequio.tables.reading import serial
 from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.layout import Span
 from tequio.tables.reading.odstyles import Styles

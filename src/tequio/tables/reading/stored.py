@@ -10,7 +10,8 @@ from collections.abc import Sequence
 from dataclasses import dataclass, field
 from itertools import compress, repeat
 
-from tequio.tables.reading import serial, skimming
+from tequio.kit import serial
+from tequio.tables.reading import skimming
 from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import GridSeen
 from tequio.tables.reading.package import Package, refuse_long, too_big

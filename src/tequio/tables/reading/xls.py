@@ -18,9 +18,10 @@ from itertools import compress, islice
 from pathlib import Path
 from typing import Any
 
+from tequio.kit import serial
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
-from tequio.tables.reading import formats, serial
+from tequio.tables.reading import formats
 from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.layout import Span

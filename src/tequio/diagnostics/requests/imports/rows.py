@@ -15,6 +15,7 @@ from tequio.diagnostics.requests.vocab import FIRST_YEAR, MOST_ADDRESSEES, PERSO
 from tequio.diagnostics.requests.words import Sieve, make_mark, outline_name
 from tequio.diagnostics.vocab import LONGEST_LINE
 from tequio.kit.month import Precision
+from tequio.kit.serial import DATE, as_iso
 from tequio.kit.words import split_words
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import InstitutionNames
@@ -22,7 +23,6 @@ from tequio.people.vocab import Level
 from tequio.planreader.single_date import read_when
 from tequio.tables.kinds.days import SERIAL
 from tequio.tables.mexico.areas import find_state_key, read_territory
-from tequio.tables.reading.serial import DATE, as_iso
 
 _HOUR = re.compile(r"[T ,]+\d{1,2}:\d\d.*")
 _MONTH_FIRST = re.compile(r"(0?[1-9]|1[0-2])[/.-](1[3-9]|2\d|3[01])[/.-](\d\d){1,2}")

@@ -9,6 +9,7 @@ from datetime import date
 from typing import NamedTuple
 
 from tequio.kit import when
+from tequio.kit.serial import DATE, as_iso
 from tequio.kit.text import fold
 from tequio.people.vocab import Level
 from tequio.tables.kinds.days import OTHER_ORDER, SERIAL
@@ -16,7 +17,6 @@ from tequio.tables.kinds.reading import Order
 from tequio.tables.kinds.values import day_of
 from tequio.tables.mexico.areas import find_state_key, read_territory
 from tequio.tables.mexico.inegi import BY_KEY
-from tequio.tables.reading.serial import DATE, as_iso
 
 NOTHING = frozenset({"", "-", "–", "—", "na", "n/a", "#n/a", "nd", "n/d", "nr", "s/d", "null", "not specified"})
 YES = frozenset({"1", "1.0", "1,0", "1.00", "x", "yes", "y", "si", "sim", "oui", "true", "verdadero", "✓", "✔"})

@@ -17,6 +17,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.month import Precision
 from tequio.kit.policy import Refused
+from tequio.kit.serial import DATE, TIME, as_iso
 from tequio.kit.text import fold, tidy
 from tequio.kit.words import split_words
 from tequio.outreach.accounts.queries import find_network
@@ -26,7 +27,6 @@ from tequio.planreader.single_date import read_when
 from tequio.tables.kinds.days import DAY_FIRST, MONTH_FIRST, SERIAL
 from tequio.tables.limits import SPARING, Unreadable
 from tequio.tables.reading.raw import BROKEN, read_cells
-from tequio.tables.reading.serial import DATE, TIME, as_iso
 
 _Row = tuple[dict[str, str], int, ZoneInfo]
 _LIMITS = replace(SPARING, most_unpacked=50_000_000, most_cells=500_000, most_columns=200)

@@ -12,9 +12,10 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
+from tequio.kit import serial
 from tequio.tables import loading
 from tequio.tables.limits import Limits, Unreadable
-from tequio.tables.reading import layout, package, runs, serial, skimming, stored, workbook, xlsx
+from tequio.tables.reading import layout, package, runs, skimming, stored, workbook, xlsx
 from tequio.tables.reading.tests.makers import MAIN, raw_xlsx, whole
 from tests.chance import tries
 

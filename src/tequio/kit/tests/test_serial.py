@@ -12,7 +12,7 @@ from hypothesis import example, given
 from hypothesis import strategies as st
 from openpyxl.utils import datetime as excel_dates
 
-from tequio.tables.reading import serial
+from tequio.kit import serial
 from tests.chance import tries
 
 
