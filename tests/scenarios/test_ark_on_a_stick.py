@@ -60,7 +60,7 @@ def test_is_read_and_searched_without_a_network(ark: Path, chromium: Any) -> Non
         assert "Municipio de León" in page.inner_text("h1")
         assert "Copia completa del sitio de Guanajuato" in page.inner_text("#ark-banner")
         assert page.evaluate("[...document.fonts].some(font => font.status == 'loaded')")
-        sought = {"instituto quien responde hoy": "Dejó de existir", "micrositio nunca existio": "Infografías"}
+        sought = {"instituto quien es responsable hoy": "Dejó de existir", "micrositio nunca existio": "Infografías"}
         for words, says in sought.items():
             page.goto(f"{ark.as_uri()}/{names.SEARCH}?q={words}")
             page.locator("#hits a").first.click()
