@@ -184,7 +184,7 @@ def anybody_takes_the_data(world: SimpleNamespace, visit: Visit) -> None:
     page.click(f"main a[href^='{world.pledge.get_absolute_url()}']")
     page.locator("main tr", has_text=pledges.TITLES[0]).get_by_role("link").click()
     page.wait_for_url(address)
-    page.click("text=Huellas y archivos para programas")
+    page.click("text=Archivos para programas")
     with page.expect_response("**/dcat.jsonld") as answered:
         follow(page, "DCAT")
     dcat = answered.value.json()
