@@ -13,7 +13,7 @@ from decimal import Context, Decimal, InvalidOperation
 _SHOWN = Context(prec=15)
 _DIGITS = 15
 _EXPONENTS = range(-324, 309)  # those that a spreadsheet's number can have
-_LATEST = 2_958_466  # the day after 9999-12-31
+_LATEST = 2_958_465.999_999_99  # the last millisecond of 9999-12-31: a later number may be rounded to the next day
 _EPOCH = datetime(1899, 12, 30)  # noqa: DTZ001 (a spreadsheet knows no time zone)
 _EPOCH_1904 = datetime(1904, 1, 1)  # noqa: DTZ001
 _LEAP = 60  # 29 February 1900, which never was: Lotus 1-2-3 counted it, and Excel after it

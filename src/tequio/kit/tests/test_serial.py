@@ -92,3 +92,9 @@ def test_the_leap_day_that_never_was_and_dates_that_cannot_be_are_not_invented()
 
     assert read == ["1900-01-01", "1900-02-28", "1900-02-29", "1900-03-01", None, None, None, None, None]
     assert serial.as_iso("2958465", serial.DATE, from_1904=True) is None
+
+
+@pytest.mark.parametrize(("last", "from_1904"), [(2_958_465, False), (2_957_003, True)])
+def test_the_calendar_ends_with_its_last_second_and_is_not_rounded_past_it(last: int, from_1904: bool) -> None:
+    assert serial.as_iso(f"{last}.999988426", serial.DATE, from_1904=from_1904) == "9999-12-31T23:59:59"
+    assert serial.as_iso(f"{last}.999999999", serial.DATE, from_1904=from_1904) is None
