@@ -71,9 +71,9 @@ def test_a_formula_is_never_computed() -> None:
 
 @pytest.mark.parametrize(("number", "code"), BUILTIN_FORMATS.items())
 def test_a_format_that_is_named_by_number_only_is_read_as_openpyxl_reads_it(number: int, code: str) -> None:
-    def fill(sheet: object) -> None:
-        sheet["A1"] = 45017  # type: ignore[index]
-        sheet["A1"].number_format = code  # type: ignore[index]
+    def fill(sheet):
+        sheet["A1"] = 45017
+        sheet["A1"].number_format = code
 
     [cell] = book(fill).sheets[0].rows[0].cells
 
