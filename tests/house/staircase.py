@@ -10,7 +10,7 @@ from importlinter.domain.imports import ModuleExpression
 from tests.house.sources import subjects
 
 # The steps in which a room sums up its subjects; of its own steps, no other may know them.
-SUMS = frozenset({"urls", "cli", "api", "reactions", "slots", "menu", "demo"})
+SUMS = frozenset({"urls", "cli", "api", "reactions", "slots", "menu", "personal", "demo"})
 
 
 class Staircase(LayersContract):

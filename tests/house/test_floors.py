@@ -29,7 +29,7 @@ from tests.house.sources import (
 )
 
 DOORS = frozenset({"actions", "queries", "policies", "events", "models", "vocab"})
-ROOF_DOORS = DOORS | {"urls", "api", "cli", "reactions", "slots", "menu", "tasks", "worker"}
+ROOF_DOORS = DOORS | {"urls", "api", "cli", "reactions", "slots", "menu", "personal", "tasks", "worker"}
 
 # Decision 0011: a room that asks shows the form of the questionnaire that it asks by.
 # Decision 0018: a room whose things are proven checks their evidence as every other does.
