@@ -143,8 +143,8 @@ def can_open_queue(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
 
 
 def can_erase(actor: Actor, contribution: Contribution, token: str) -> Decision:
-    """Erase what one wrote: whoever holds a private link to it, or the account that wrote it."""
-    if secret.opens(token, contribution.token_hash):
+    """Erase what one wrote: whoever holds a private link to it, the account that wrote it, or the site for them."""
+    if isinstance(actor, System) or secret.opens(token, contribution.token_hash):
         return YES
     if (voice := contribution.voice) is not None:
         user = account_of(actor)
@@ -155,7 +155,7 @@ def can_erase(actor: Actor, contribution: Contribution, token: str) -> Decision:
 
 def can_edit(actor: Actor, contribution: Contribution, token: str, at: datetime) -> Decision:
     """Edit what one wrote: whoever may erase it, while it is about something public and nothing rests on it."""
-    if not can_erase(actor, contribution, token):
+    if isinstance(actor, System) or not can_erase(actor, contribution, token):
         return no(_("Only whoever wrote this can edit it, with the private link that they got."))
     if queries.find_thing(contribution.thread.thing) is None:
         return no(_("Nobody can write about this: it is not public."))
@@ -183,7 +183,7 @@ def can_erase_copies(actor: Actor, contribution: Contribution) -> Decision:
 
 def can_forget_address(actor: Actor, contribution: Contribution, token: str = "") -> Decision:
     """Forget the mail address of a contribution: the installation when its time is over, and whoever wrote it."""
-    return YES if isinstance(actor, System) else can_erase(actor, contribution, token)
+    return can_erase(actor, contribution, token)
 
 
 def can_open_thread(actor: Actor, jurisdiction: Jurisdiction) -> Decision:

@@ -155,6 +155,9 @@ VOICE_MINUTES, SAME_VOICE = 60, "same_voice"
 SIGNATURE = ("name", "source")  # "the letter of…" may say who wrote, as a name does
 WITHHELD = (*SIGNATURE, "text", "quote", *(f"file-{number}" for number in range(1, MOST_FILES + 1)))
 
+# The lookups from a contribution to its author's address: the link that is mailed for one opens its whole voice.
+AUTHOR_ADDRESSES = ("email", "voice__user__email", "voice__contributions__email")
+
 # What a place plays by until it says otherwise, and between what it may choose.
 DEFAULT_ANSWER_DAYS, ANSWER_DAYS = 10, (1, 60)  # working days
 DEFAULT_MOST_PER_HOUR, MOST_PER_HOUR = 10, (1, 200)  # contributions of one visitor

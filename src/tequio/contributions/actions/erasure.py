@@ -11,7 +11,7 @@ from django.db import transaction
 from tequio.contributions import policies, queries
 from tequio.contributions.actions import _grouping, _letters, _locking
 from tequio.contributions.events import AddressForgotten, ContributionErased, CopiesErased, ErrorErased
-from tequio.contributions.models import Contribution
+from tequio.contributions.models import Contribution, Voice, VoiceLink
 from tequio.contributions.vocab import SIGNATURE, WITHHELD, State
 from tequio.files import actions as files
 from tequio.kit.actor import SYSTEM, Actor
@@ -114,5 +114,21 @@ def forget_address(*, contribution: Contribution, token: str = "", actor: Actor,
     require(policies.can_forget_address(actor, contribution, token))
     contribution.email = ""
     contribution.save(update_fields=["email"])
+    place = contribution.thread.jurisdiction.urn
+    audit(AddressForgotten(tenant=place, subject=place, contribution=contribution.urn), actor=actor, at=at)
+
+
+@transaction.atomic
+def forget_author(*, contribution: Contribution, actor: Actor, at: datetime) -> None:
+    """Delete all that leads from a person to a contribution: address, private link, and the voice with its account."""
+    contribution = _locking.lock_contribution(contribution)
+    require(policies.can_forget_address(actor, contribution))
+    _letters.forget(contribution)
+    contribution.email, contribution.token_hash, contribution.voice = "", None, None
+    contribution.save(update_fields=["email", "token_hash", "voice"])
+    # The row of a voice stays, since a mail in line may name it.
+    silent = Voice.objects.filter(thread=contribution.thread, contributions=None)
+    VoiceLink.objects.filter(voice__in=silent).delete()
+    silent.update(user=None)
     place = contribution.thread.jurisdiction.urn
     audit(AddressForgotten(tenant=place, subject=place, contribution=contribution.urn), actor=actor, at=at)

@@ -21,7 +21,7 @@ from tequio.contributions.matrix import actions as matrix
 from tequio.contributions.matrix.queries import Row, points_by_key
 from tequio.contributions.models import Point, Thread
 from tequio.contributions.workbooks import imports, policies, queries
-from tequio.contributions.workbooks.events import WorkbookBrought, WorkbookForgotten, WorkbookMoved
+from tequio.contributions.workbooks.events import WorkbookBrought, WorkbookForgotten, WorkbookMoved, WorkbookRowErased
 from tequio.contributions.workbooks.models import Fingerprint, Workbook, WorkbookRow
 from tequio.contributions.workbooks.vocab import ROWS_AT_ONCE, Became, Cargo, Stage
 from tequio.contributions.workbooks.words import read_code, read_day
@@ -114,6 +114,16 @@ def discard_workbook(*, workbook: Workbook, actor: Actor, at: datetime) -> None:
         return
     audit(WorkbookForgotten(**_name_workbook(found)), actor=actor, at=at)
     found.delete()
+
+
+@transaction.atomic
+def erase_row(*, row: WorkbookRow, actor: Actor, at: datetime) -> None:
+    """Delete one row that waits; the others go on."""
+    found = _lock_workbook(row.workbook)
+    require(policies.can_discard(actor, row.workbook))
+    if found is None or not found.rows.filter(pk=row.pk).delete()[0]:
+        return
+    audit(WorkbookRowErased(**_name_workbook(found)), actor=actor, at=at)
 
 
 def _lock_workbook(workbook: Workbook) -> Workbook | None:

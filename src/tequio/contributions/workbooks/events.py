@@ -35,3 +35,12 @@ class WorkbookForgotten(Trace):
     sentence = _("%(actor)s discarded a workbook of answers or contributions.")
 
     workbook: str
+
+
+class WorkbookRowErased(Trace):
+    """A row that waited was deleted, because the person in it asked."""
+
+    name = "contributions.workbook-row-erased"
+    sentence = _("A row of a workbook was erased, because the person in it asked.")
+
+    workbook: str

@@ -6,6 +6,7 @@ from tequio.diagnostics.actions.asking import (
     add_recipients,
     change_recipient,
     forget_addresses,
+    forget_recipient_address,
     remind_recipients,
     remove_recipient,
 )

@@ -167,6 +167,16 @@ def forget_addresses(*, diagnosis: Diagnosis, actor: Actor, at: datetime) -> Non
     audit(events.RecipientsChanged(**_name_subject(diagnosis)), actor=actor, at=at)
 
 
+@transaction.atomic
+def forget_recipient_address(*, recipient: Recipient, actor: Actor, at: datetime) -> None:
+    """Erase the mail address of one recipient. The institution is still asked, and its link still opens."""
+    diagnosis = _lock_diagnosis(recipient.area.diagnosis_id)
+    require(YES if isinstance(actor, System) else policies.can_keep_recipients(actor, recipient.area))
+    if not Recipient.objects.filter(pk=recipient.pk).exclude(email="").update(email=""):
+        return
+    audit(events.RecipientsChanged(**_name_subject(diagnosis)), actor=actor, at=at)
+
+
 def _invite_recipients(area: Area, recipients: list[Recipient], at: datetime) -> None:
     if policies.is_asking(area, at):
         _send_links(area, recipients, at)

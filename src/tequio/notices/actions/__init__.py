@@ -1,6 +1,6 @@
 """Every change in who follows what, by noun."""
 
-from tequio.notices.actions.calendars import close_calendar, open_calendar
+from tequio.notices.actions.calendars import close_calendar, forget_calendar, open_calendar
 from tequio.notices.actions.digests import close_digests
 from tequio.notices.actions.following import (
     ask_to_follow,
@@ -13,4 +13,10 @@ from tequio.notices.actions.following import (
     unfollow,
     write_confirmation,
 )
-from tequio.notices.actions.reminders import Reminder, send_reminders, set_reminder_rule, switch_reminders
+from tequio.notices.actions.reminders import (
+    Reminder,
+    forget_reminding,
+    send_reminders,
+    set_reminder_rule,
+    switch_reminders,
+)

@@ -38,3 +38,13 @@ def close_calendar(*, officer: Officer, actor: Actor, at: datetime) -> None:
     CalendarKey.objects.filter(user=officer.user, office=officer.office).delete()
     place = officer.office.institution.jurisdiction.urn
     audit(CalendarClosed(tenant=place, subject=officer.office.urn, office=officer.office.urn), actor=actor, at=at)
+
+
+@transaction.atomic
+def forget_calendar(*, key: CalendarKey, actor: Actor, at: datetime) -> None:
+    """Close the secret address of somebody's dates, because they asked for the erasure of their data."""
+    require(policies.can_close_digests(actor))
+    if not CalendarKey.objects.filter(pk=key.pk).delete()[0]:
+        return
+    place = key.office.institution.jurisdiction.urn
+    audit(CalendarClosed(tenant=place, subject=key.office.urn, office=key.office.urn), actor=actor, at=at)

@@ -73,6 +73,15 @@ def switch_reminders(*, user: User, is_off: bool, actor: Actor, at: datetime) ->
 
 
 @transaction.atomic
+def forget_reminding(*, user: User, actor: Actor, at: datetime) -> None:
+    """Forget what an account chose about reminders, and its last one: they are on, as for any account."""
+    require(policies.can_close_digests(actor))
+    if not Reminding.objects.filter(user=user).delete()[0]:
+        return
+    audit(RemindersSwitched(tenant=urn("site", site()), subject=user.urn, is_off=False), actor=actor, at=at)
+
+
+@transaction.atomic
 def set_reminder_rule(
     *, jurisdiction: Jurisdiction, is_on: bool, days_before: int, days_after: int, actor: Actor, at: datetime
 ) -> ReminderRule:
