@@ -3,12 +3,14 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
+from contextlib import suppress
 from copy import copy
 from datetime import datetime
 from typing import Any, TypeVar
 
 from django.conf import settings
 from django.db import transaction
+from django.db.models import ProtectedError
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -21,6 +23,7 @@ from tequio.lab.models import Work
 from tequio.lab.vocab import MOST_DRAFTS, State
 from tequio.people.actions import ErasableWorkflow
 from tequio.people.models import Jurisdiction
+from tequio.people.policies import can_sweep_directories
 from tequio.people.queries import account_of
 from tequio.record.actions import audit, record
 
@@ -226,8 +229,11 @@ def return_work(*, work: T, reason: str, actor: Actor, at: datetime) -> T:
 
 
 @transaction.atomic
-def erase_credit(*, work: T, actor: Actor, at: datetime) -> T:
-    """Take the name of its author from a work, and from its correction, without any review."""
+def erase_credit(*, work: T, is_repeated: bool | None = None, actor: Actor, at: datetime) -> T:
+    """Take the name of its author from a work, and from its correction, without any review.
+
+    After a restore it `is_repeated`: the record has the fact already. Unless told, the installation only repeats.
+    """
     work = queries.lock_work(work)
     require(policies.can_erase_credit(actor, work))
     shown, proposed = work.credit, work.proposal.pop("credit", "")
@@ -237,11 +243,46 @@ def erase_credit(*, work: T, actor: Actor, at: datetime) -> T:
         _end_review(work)
     work.credit, work.revision = "", work.revision + 1
     work.save()
-    if shown and work.is_public and not isinstance(actor, System):  # after a restore, the record has it already
+    if shown and work.is_public and not (isinstance(actor, System) if is_repeated is None else is_repeated):
         record(events.CreditErased(**work.envelope), actor=actor, at=at)
     else:
         audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
     return work
+
+
+@transaction.atomic
+def erase_author(*, work: Work, actor: Actor, at: datetime) -> None:
+    """Part a work from its author's account. Unless it is also of others, withdraw it and erase all its words."""
+    require(can_sweep_directories(actor))
+    if not Work.objects.filter(pk=work.pk).exists():
+        return
+    work = queries.lock_work(work)
+    envelope, is_own = work.envelope, not work.is_of_others
+    is_news = is_own and work.stands
+    if work.sender_id == work.author_id:
+        work.sender = None
+    work.author, work.revision = None, work.revision + 1
+    if is_own:
+        _end_review(work)
+        work.forget_words()
+        work.title, work.reason, work.is_kept = work.public_id, "", False
+        work.state = State.WITHDRAWN if work.is_public else work.state
+    work.save()
+    if is_own and not work.is_public:
+        with suppress(ProtectedError):  # the work of others rests on it
+            work.delete()
+    if is_news:
+        record(WORKFLOW.build_event(events.WorkWithdrawn, work), actor=actor, at=at)
+    else:
+        audit(events.WorkErased(**envelope), actor=actor, at=at)
+
+
+@transaction.atomic
+def erase_sender(*, work: Work, actor: Actor, at: datetime) -> None:
+    """Forget who sent a work for review."""
+    require(can_sweep_directories(actor))
+    Work.objects.filter(pk=work.pk).update(sender=None)
+    audit(events.WorkDrafted(**work.envelope), actor=actor, at=at)
 
 
 @transaction.atomic

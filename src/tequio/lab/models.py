@@ -95,6 +95,11 @@ class Work(Publishable):
         """Whether its author may still withdraw it without the coordination."""
         return YES
 
+    @property
+    def is_of_others(self) -> bool:
+        """Whether it stays when its author is erased."""
+        return self.WRITER is not Writer.ANYBODY
+
     def can_write(self, actor: Actor) -> Decision:
         """Ask one more condition of whoever writes it, once it is filled in."""
         return YES

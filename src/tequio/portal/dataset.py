@@ -39,6 +39,7 @@ from tequio.drafting.events import DraftWithdrawn
 from tequio.formalities.correspondence.events import LetterWithdrawn
 from tequio.formalities.signing.events import ScanRemoved
 from tequio.forum.acts.events import PaperActWithdrawn
+from tequio.forum.events import HolderCorrected
 from tequio.forum.joining.events import AppealWithdrawn, InterestRemoved
 from tequio.gatherings.events import GatheringReportWithdrawn
 from tequio.gatherings.tables.events import TableRemoved
@@ -49,7 +50,8 @@ from tequio.kit.dictionary import DICTIONARY_FIELDS, Field, column, explain
 from tequio.kit.event import BY_NAME
 from tequio.kit.part import list_off
 from tequio.kit.route import address_of
-from tequio.lab.events import WorkWithdrawn
+from tequio.lab.events import CreditErased, WorkWithdrawn
+from tequio.lab.programme.events import CreditsRenewed
 from tequio.outreach.events import ItemWithdrawn
 from tequio.people.events import (
     AllyHidden,
@@ -93,7 +95,7 @@ TAKEN_BACK = (
     PartsChosen, PlanWithdrawn, PledgeWithdrawn, PostRemoved, PublicationPlanWithdrawn, RankingWithdrawn, TableRemoved,
     AppealWithdrawn, CallWithdrawn, ProgrammeWithdrawn, ClaritySurveyWithdrawn,
     ReportWithdrawn, RequestReportWithdrawn, ScanRemoved, PaperActWithdrawn,
-    FormatReviewUndone, ReviewUndone,
+    FormatReviewUndone, ReviewUndone, CreditErased, CreditsRenewed, HolderCorrected,
     VersionErased, VersionWithdrawn, BriefWithdrawn, DiagnosisWithdrawn,
 )  # fmt: skip
 _TAKING_BACK = (

@@ -23,6 +23,7 @@ from tequio.kit.policy import Decision, Refused, no, require
 from tequio.kit.text import tidy
 from tequio.people.actions import Workflow
 from tequio.record.actions import audit, record
+from tequio.record.queries import entries_of
 from tequio.web.letters import write_letter
 
 
@@ -172,7 +173,8 @@ def remove_interest(*, interest: Interest, actor: Actor, at: datetime) -> None:
     interest = _lock_interest(interest)
     require(can_keep_body(actor, interest.appeal.body))
     interest.delete()
-    if interest.is_listed:
+    is_stated = entries_of(interest.urn).filter(type=events.InterestRemoved.name).exists()  # after a restore
+    if interest.is_listed and not is_stated:
         record(
             events.InterestRemoved(tenant=interest.appeal.body.jurisdiction.urn, subject=interest.urn),
             actor=actor,

@@ -3,30 +3,34 @@
 from __future__ import annotations
 
 from datetime import date, datetime
+from typing import Any
 
 from django.db.models import F
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
 from tequio.forum import queries as bodies
-from tequio.forum.joining import queries, tasks
+from tequio.forum.joining import actions, queries, tasks
+from tequio.forum.joining.events import InterestRemoved
 from tequio.forum.joining.lists import APPEALS, INTERESTS
-from tequio.forum.joining.models import Appeal
+from tequio.forum.joining.models import Appeal, Interest
 from tequio.forum.models import Body
 from tequio.forum.sessions.queries import Matter, waiting_matters
 from tequio.forum.sessions.vocab import ItemKind
 from tequio.gatherings.queries import Panel
 from tequio.jobs import queries as jobs
 from tequio.kit import finding
-from tequio.kit.actor import Actor
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.aspect import Invitation, take_first
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.duty import Duty
+from tequio.kit.urn import parse
 from tequio.people import queries as people
 from tequio.people.electoral.queries import Outgoing, Outlet, outlets
 from tequio.people.models import Jurisdiction
 from tequio.record import queries as record
+from tequio.record.queries import beside
 from tequio.web import page
 
 
@@ -46,9 +50,17 @@ def fill() -> None:
         open_until=lambda one: None if one.body.dissolved_on else one.closes_on or date.max,
     )
     jobs.timetables.add(tasks.timetable)
+    beside.returned.add(remove_again)
     page.place_invitations.add_if_used(list_open_appeals)
     dictionaries.add(lambda: [*APPEALS.fields, *INTERESTS.fields])
     open_tables.add(lambda: [one.open_table(part="forum") for one in (APPEALS, INTERESTS)])
+
+
+def remove_again(type: str, body: dict[str, Any]) -> None:
+    """Repeat an erasure whose fact came back after a restore."""
+    if type == InterestRemoved.name:
+        for interest in Interest.objects.filter(public_id=parse(body["subject"]).id):
+            actions.remove_interest(interest=interest, actor=SYSTEM, at=datetime.fromisoformat(body["at"]))
 
 
 def show_appeals(body: Body, actor: Actor, _at: datetime) -> Panel | None:

@@ -253,6 +253,11 @@ class Team(WorkKind):
         pilots: Any = list_kinds()["piloto"].objects
         return no(said) if pilots.filter(team=self, state=State.PUBLISHED).exists() else YES
 
+    @property
+    def is_of_others(self) -> bool:
+        others = self.members.filter(is_admitted=True).exclude(account=self.author_id)
+        return self.state != State.WITHDRAWN and (others.exists() or not self.is_left_to_author)
+
     def narrow_offer(self, table: Any) -> Q:
         """Offer the calls that are open today."""
         return super().narrow_offer(table) & open_on(today(self.jurisdiction.time_zone))

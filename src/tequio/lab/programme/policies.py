@@ -80,5 +80,5 @@ def can_remove_member(actor: Actor, team: Team, account: int) -> Decision:
 
 
 def can_end_mentoring(actor: Actor, team: Team, mentor: Mentor) -> Decision:
-    """The mentor, or whoever leads the team."""
-    return YES if is_account(actor, mentor.author_id) else can_lead_team(actor, team)
+    """The mentor, or whoever leads the team; and the installation, which erases her."""
+    return YES if isinstance(actor, System) or is_account(actor, mentor.author_id) else can_lead_team(actor, team)

@@ -204,23 +204,33 @@ def decide_admission(
 
 
 @transaction.atomic
-def erase_application(*, application: Application, actor: Actor, at: datetime) -> None:
-    """Erase an application, but for its folio. One that was admitted keeps what the jury judged: its words."""
+def erase_application(*, application: Application, is_asked: bool = False, actor: Actor, at: datetime) -> None:
+    """Erase an application, but for its folio. One that was admitted keeps its words, unless erasure `is_asked`."""
     application = _lock_application(application)
     require(policies.can_erase_application(actor, application))
     _drop_evidence(application, at)
-    is_admitted = application.state == ApplicationState.ADMITTED
+    keeps_words = application.state == ApplicationState.ADMITTED and not is_asked
     application.contact, application.erased_at, application.is_expired = "", at, True
-    if not (is_admitted and application.allows_bank):  # the bank passes messages on to its account
+    if not (keeps_words and application.allows_bank):  # the bank passes messages on to its account
         application.account, application.affiliations = None, []
     application.save()
     if application.number is None:
         application.delete()
-    elif not is_admitted:
-        basis = Basis.ENDED if actor == SYSTEM else Basis.ASKED
+    elif not keeps_words:
+        basis = Basis.ENDED if actor == SYSTEM and not is_asked else Basis.ASKED
         for entry in filter(withheld_in, entries_of(application.urn)):
             erase_entry(event_id=entry.event_id, basis=basis, actor=SYSTEM, at=at)
     audit(events.ApplicationErased(**_name_application(application)), actor=SYSTEM, at=at)
+
+
+@transaction.atomic
+def erase_contact(*, application: Application, actor: Actor, at: datetime) -> None:
+    """Erase whom an application names as its contact, and nothing else of it."""
+    application = _lock_application(application)
+    require(can_erase_entry(actor, application.call.jurisdiction))
+    application.contact, application.revision = "", application.revision + 1
+    application.save()
+    audit(events.ApplicationErased(**_name_application(application)), actor=actor, at=at)
 
 
 @transaction.atomic
@@ -268,4 +278,6 @@ def _drop_evidence(application: Application, at: datetime, **which: int) -> None
     for piece in application.attachments.filter(**which).select_related("file"):
         piece.delete()
         if piece.file:
+            hashes = {piece.file.original_id, piece.file.public_copy_id}
             files.forget_file(file=piece.file, tenant=application.call.jurisdiction.urn, actor=SYSTEM, at=at)
+            files.drop_bytes(hashes=hashes, actor=SYSTEM, at=at)

@@ -49,10 +49,10 @@ def can_write_application(actor: Actor, application: Application, at: datetime) 
 
 
 def can_withdraw_application(actor: Actor, application: Application) -> Decision:
-    """Take it back: its applicant, until the jury rules."""
+    """Take it back: its applicant, or the installation for her, until the jury rules."""
     if application.state not in SENT:
         return no(_("This application has not been sent."))
-    return is_applicant(actor, application) and is_unsettled(application.call)
+    return (YES if isinstance(actor, System) else is_applicant(actor, application)) and is_unsettled(application.call)
 
 
 def can_erase_application(actor: Actor, application: Application) -> Decision:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.kit.actor import Actor
+from tequio.kit.actor import Actor, System
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.policies import can_act_for, can_act_in, can_judge, can_write_to_account, coordinates, holds
 from tequio.people.queries import account_of
@@ -45,8 +45,8 @@ def is_contact(actor: Actor, sheet: PracticeSheet) -> bool:
 
 
 def can_choose_contact(actor: Actor, sheet: PracticeSheet) -> Decision:
-    """Receive its messages, or stop them: whoever may withdraw it, and whoever receives them."""
-    return YES if is_contact(actor, sheet) else can_withdraw_sheet(actor, sheet)
+    """Receive its messages, or stop them: whoever may withdraw it, whoever receives them, and the installation."""
+    return YES if isinstance(actor, System) or is_contact(actor, sheet) else can_withdraw_sheet(actor, sheet)
 
 
 def can_ask_about(actor: Actor, sheet: PracticeSheet) -> Decision:
@@ -68,6 +68,8 @@ def reads_copies(actor: Actor) -> bool:
 
 def can_keep_copies(actor: Actor, sheet: PracticeSheet) -> Decision:
     """Read those that wait, and erase any: the coordination and the monitoring body of the place."""
+    if isinstance(actor, System):
+        return YES
     if reads_copies(actor) and can_act_in(actor, sheet.jurisdiction):
         return is_in_bank(sheet)
     return no(_("Only the coordination and the monitoring body read these reports."))

@@ -20,7 +20,7 @@ from tequio.practices.applications.models import Application
 from tequio.practices.applications.queries import admitted_to, find_altered
 from tequio.practices.juries import queries as juries
 from tequio.practices.juries.events import JuryMotionMade, JuryVoteCast
-from tequio.practices.juries.models import Juror, Jury, JuryMotion
+from tequio.practices.juries.models import Juror, Jury, JuryMotion, JurySeat
 from tequio.practices.juries.vocab import Matter, SeatState, Stage
 from tequio.practices.models import Call
 from tequio.practices.scoring import events, policies, queries
@@ -222,11 +222,12 @@ def publish_scores(*, call: Call, actor: Actor, at: datetime) -> Jury:
 
 
 @transaction.atomic
-def erase_jurors(*, jury: Jury, actor: Actor, at: datetime) -> None:
-    """Forget who sat in a jury, what their conflicts were about, and their notes to each other."""
+def erase_jurors(*, jury: Jury, seat: JurySeat | None = None, actor: Actor, at: datetime) -> None:
+    """Forget who sat in a jury, or in one seat, what their conflicts were about, and their notes to each other."""
     require(can_sweep_directories(actor))
-    Juror.objects.filter(seat__jury=jury).update(account=None, email="", token_hash=None, explanation="")
-    Scorecard.objects.filter(member__seat__jury=jury).update(for_jury="")
+    jurors = Juror.objects.filter(seat=seat) if seat else Juror.objects.filter(seat__jury=jury)
+    jurors.update(account=None, email="", token_hash=None, explanation="")
+    Scorecard.objects.filter(member__in=jurors).update(for_jury="")
     audit(events.JurorsErased(**jury.chain), actor=actor, at=at)
 
 

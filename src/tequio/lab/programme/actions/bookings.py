@@ -60,6 +60,15 @@ def cancel_booking(*, booking: Booking, reason: str = "", actor: Actor, at: date
 
 
 @transaction.atomic
+def erase_booking(*, booking: Booking, actor: Actor, at: datetime) -> None:
+    """Erase a booking whole, which frees its hours, and write to nobody."""
+    space = lock_work(booking.space)
+    require(policies.can_cancel_booking(actor, booking))
+    space.bookings.filter(pk=booking.pk).delete()
+    audit(_trace_space(space, cancelled=booking.public_id), actor=actor, at=at)
+
+
+@transaction.atomic
 def set_link(*, space: Space, link: str, actor: Actor, at: datetime) -> None:
     """Give a virtual room its private link, and send it to whoever has booked."""
     space = lock_work(space)

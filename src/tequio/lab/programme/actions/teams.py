@@ -99,6 +99,17 @@ def remove_member(*, team: Team, account: int, actor: Actor, at: datetime) -> No
 
 
 @transaction.atomic
+def erase_member(*, team: Team, account: int, actor: Actor, at: datetime) -> None:
+    """Erase what a team keeps of somebody who asked for that, and write to nobody. Who founded it stays its author."""
+    team = lock_work(team)
+    require(can_sweep_directories(actor))
+    before = _read_credits(team)
+    if not team.members.filter(account=account).delete()[0]:
+        return
+    _state_roster(team, before, actor, at)
+
+
+@transaction.atomic
 def renew_invitation(*, team: Team, is_open: bool = True, actor: Actor, at: datetime) -> Team:
     """End a team's link to join, and make another unless told."""
     team = lock_work(team)
