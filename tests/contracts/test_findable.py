@@ -44,6 +44,7 @@ FOUND_WITH = {
         "people.judgingrule",
         "people.oversightline",
         "people.population",
+        "people.privacynotice",
         "people.termday",
     ),
     "the ark that it came in, unless that was searched": ("ark.relic",),

@@ -96,6 +96,7 @@ def test_a_new_place_lists_only_what_needs_no_content(standing: SimpleNamespace)
     assert {one.removeprefix("/villa/") for one in listed} == {
         "/datos/",
         "/diccionario/",
+        "aviso-de-privacidad/",
         "datos-que-faltan/pedir/",
         "organizaciones/registrar/",
         "palabras/",

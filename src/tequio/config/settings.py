@@ -102,6 +102,7 @@ MIDDLEWARE = [
     "tequio.portal.middleware.FramingMiddleware",
     "tequio.portal.middleware.RecordCacheMiddleware",
     "tequio.web.middleware.ExcelMiddleware",
+    "tequio.people.privacy.middleware.add_short_notice",
 ]
 
 ROOT_URLCONF = "tequio.config.urls"

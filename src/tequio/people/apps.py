@@ -14,6 +14,7 @@ class PeopleConfig(AppConfig):
         """Load the tables of its subjects too, after those that they point at."""
         super().import_models()
         import_module(f"{self.name}.electoral.models")
+        import_module(f"{self.name}.privacy.models")
         import_module(f"{self.name}.terms.models")
 
     def ready(self) -> None:

@@ -14,6 +14,7 @@ from tequio.files.queries import shrink_picture
 from tequio.people import actions
 from tequio.people.electoral import demo as electoral
 from tequio.people.oversight import demo as oversight
+from tequio.people.privacy import demo as privacy
 from tequio.people.terms import demo as terms
 from tequio.people.vocab import PICTURE_BYTES
 
@@ -68,5 +69,6 @@ TELLERS = {
     "agent_network": tell_network,
     **electoral.TELLERS,
     **oversight.TELLERS,
+    **privacy.TELLERS,
     **terms.TELLERS,
 }

@@ -8,6 +8,7 @@ from tequio.people import lists, policies
 from tequio.people.electoral.lists import PERIODS, SIGN_OFFS
 from tequio.people.models import AgentNetwork
 from tequio.people.oversight.lists import LINES
+from tequio.people.privacy.policies import can_publish_notice
 from tequio.web.navigation import MenuEntry, Section, Task, has_rows
 
 SECTIONS = (
@@ -24,6 +25,7 @@ SECTIONS = (
         below=(
             Section(MenuEntry.GOVERNANCE, _("Who may do what"), "", "quien-puede-que"),
             Section(MenuEntry.GOVERNANCE, _("Names that changed"), "", "palabras"),
+            Section(MenuEntry.GOVERNANCE, _("Privacy notice"), "", "aviso-de-privacidad"),
         ),
         rank=7,
     ),
@@ -56,6 +58,7 @@ TASKS = (
         "people:settings",
         policies.can_change_jurisdiction,
     ),
+    Task(MenuEntry.ADMINISTRATION, _("Publish the privacy notice"), "people:write_privacy_notice", can_publish_notice),
     Task(MenuEntry.ADMINISTRATION, _("Change the logo and the look"), "people:image", policies.can_change_jurisdiction),
     Task(
         MenuEntry.ADMINISTRATION,

@@ -23,6 +23,7 @@ from tequio.people.electoral import slots as electoral
 from tequio.people.lists import APPROACHES, LISTS
 from tequio.people.models import Ally, Jurisdiction, place_at_hand
 from tequio.people.oversight import slots as oversight
+from tequio.people.privacy import slots as privacy
 from tequio.people.queries.findable import findable_directory
 from tequio.people.terms import slots as terms
 from tequio.people.vocab import DEFAULT_ROLES
@@ -96,6 +97,7 @@ def fill() -> None:
     open_tables.add(directory_tables)
     electoral.fill()
     oversight.fill()
+    privacy.fill()
     terms.fill()
 
 

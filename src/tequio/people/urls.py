@@ -9,6 +9,7 @@ from tequio.kit.ids import PUBLIC_ID
 from tequio.people.electoral import urls as electoral
 from tequio.people.lists import LISTS
 from tequio.people.oversight import urls as oversight
+from tequio.people.privacy import urls as privacy
 from tequio.people.terms import urls as terms
 from tequio.people.views import (
     access,
@@ -49,6 +50,7 @@ _LEADERS = f"{_PLACE}/lideres-vecinales"
 urlpatterns: list[URLPattern] = [
     *electoral.urlpatterns,
     *oversight.urlpatterns,
+    *privacy.urlpatterns,
     *terms.urlpatterns,
     *(address for one in LISTS for address in addresses_of(one)),
     path("instalar/", install.install, name="install"),

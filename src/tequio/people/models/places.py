@@ -51,6 +51,8 @@ class Jurisdiction(models.Model):
     term_days = models.JSONField(default=dict)
     # Whether it belongs to the Open Government Partnership; null until it says.
     is_ogp_member = models.BooleanField(null=True, blank=True)
+    # What forms and the desk need of its newest privacy notice (privacy/actions.py); empty before the first.
+    short_notice = models.JSONField(default=dict)
 
     class Meta:
         ordering = ["name"]

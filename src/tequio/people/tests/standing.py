@@ -8,6 +8,7 @@ from types import SimpleNamespace
 from tequio.people import actions
 from tequio.people.electoral.actions import hold_item
 from tequio.people.models import Contact, Tenure
+from tequio.people.privacy.actions import publish_notice
 from tequio.people.terms.actions import set_term_day
 from tequio.people.tests import worlds, worlds_electoral, worlds_oversight
 
@@ -39,6 +40,8 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     _merge_posts(world, at)
     _add_electoral_period(world, at)
     _add_oversight(world, at)
+    stated = {"controller": "Contraloría", "address": "Calle 1", "unit_address": "Calle 2", "legal_basis": "Ley local"}
+    publish_notice(jurisdiction=world.jurisdiction, **stated, actor=world.coordination, at=at)
 
 
 def _add_oversight(world: SimpleNamespace, at: datetime) -> None:

@@ -22,9 +22,11 @@ from django.views.decorators.http import require_POST, require_safe
 from django.views.i18n import set_language
 
 from tequio.kit import clock
+from tequio.kit.personal import list_personal_data
 from tequio.web.accent import write_sheet
 from tequio.web.forms import list_typed
 from tequio.web.page import closed_to_crawlers, page
+from tequio.web.privacy import describe_kind, place_notices
 from tequio.web.problems import answer_problem, wants_problem
 from tequio.web.views import samples
 
@@ -102,7 +104,8 @@ def accessibility(request: HttpRequest) -> HttpResponse:
 @require_safe
 def privacy(request: HttpRequest) -> HttpResponse:
     """Show what is kept about people, and for how long."""
-    return page(request, "web/privacy.html")
+    kinds = [describe_kind(one) for one in list_personal_data()]
+    return page(request, "web/privacy.html", kinds=kinds, notices=[one for said in place_notices.ask() for one in said])
 
 
 @require_safe
