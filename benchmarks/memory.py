@@ -158,6 +158,7 @@ def fill_site(folder: Path) -> dict[str, Any]:
     from django.urls import reverse
     from PIL import Image
 
+    from benchmarks.decided import leave_decisions
     from tequio.catalogue.actions.datasets import draft_dataset
     from tequio.catalogue.machines.actions import make_token
     from tequio.catalogue.tests.worlds import DESCRIBED
@@ -175,6 +176,7 @@ def fill_site(folder: Path) -> dict[str, Any]:
     (folder / "plan.xlsx").write_bytes(client.get(f"{plan.get_absolute_url()}plan.xlsx").getvalue())
     Image.merge("RGB", [Image.effect_noise((2310, 1732), 20) for _band in "RGB"]).save(folder / "foto.jpg", quality=90)
     dataset = draft_dataset(institution=tenure.office.institution, values=DESCRIBED, actor=actor, at=now())
+    leave_decisions(dataset)
     worker.drain()
     return {
         "cookie": f"{settings.SESSION_COOKIE_NAME}={client.session.session_key}; {settings.CSRF_COOKIE_NAME}={_TOKEN}",

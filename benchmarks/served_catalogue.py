@@ -122,15 +122,16 @@ def list_children(pid: int) -> list[int]:
 def fill_site(source: Path) -> str:
     """Found a site and publish a table in it; return the address of that version."""
     django.setup()
+    from benchmarks.decided import publish_table
     from tequio.catalogue.tests import worlds
     from tequio.config.ops.migrating import migrate
     from tequio.kit.clock import now
     from tequio.people.tests.worlds import nuevo_leon
 
     migrate()
-    dataset = worlds.published(nuevo_leon(now()), now(), source.read_text(encoding="utf-8"))
-    assert dataset.current
-    return dataset.current.get_absolute_url()
+    world = nuevo_leon(now())
+    version = publish_table(world.liaison, worlds.draft(world, now()), source.read_text(encoding="utf-8"))
+    return str(version.get_absolute_url())
 
 
 if __name__ == "__main__":

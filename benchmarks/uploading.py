@@ -17,7 +17,6 @@ from contextlib import closing
 from http.client import HTTPConnection
 from itertools import islice
 from pathlib import Path
-from types import SimpleNamespace
 from typing import Any
 from urllib.parse import urlsplit
 
@@ -84,6 +83,7 @@ def make_tokens(file: Path) -> list[tuple[str, str]]:
     django.setup()
     from django.urls import reverse
 
+    from benchmarks.decided import leave_decisions, publish_table
     from tequio.catalogue.actions.datasets import draft_dataset
     from tequio.catalogue.machines.actions import make_token
     from tequio.catalogue.models import Dataset
@@ -100,7 +100,8 @@ def make_tokens(file: Path) -> list[tuple[str, str]]:
     for number in range(ROUNDS):
         values = worlds.DESCRIBED | {"title": f"Carga {number}"}
         dataset = draft_dataset(institution=institution, values=values, actor=actor, at=now())
-        worlds.publish(SimpleNamespace(liaison=actor), dataset, now(), first)
+        publish_table(actor, dataset, first)
+        leave_decisions(dataset)
         secret = make_token(dataset=dataset, name="Medición", publishes=True, actor=actor, at=now())
         made.append(
             (reverse("catalogue:put_file", args=[dataset.jurisdiction.slug, dataset.public_id, "d.csv"]), secret)

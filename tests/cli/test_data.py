@@ -11,6 +11,7 @@ import pytest
 from openpyxl import load_workbook
 
 from tequio.tables.tests import planted
+from tequio.tables.tests.brought import reference_table
 from tests import warm
 from tests.cli.installation import COMMAND, OURS
 
@@ -74,11 +75,13 @@ def test_the_workbook_marks_the_faulty_cells_and_says_why(planted_file: Any, tmp
     tequio("check", file, "--rules", rules, "--xlsx", tmp_path / "x.xlsx", code=1)
 
     rows = load_workbook(tmp_path / "x.xlsx")["Filas por corregir"]
-    age = planted.HEADER.index("edad") + 1
-    marked = [row for row in rows.iter_rows(min_row=2) if row[age].comment and row[age].value == "treinta"]
-    assert {row[0].value for row in marked} == set(told.places["age-in-words"])
-    assert all(row[age].fill.fgColor.rgb == "00F8D7DA" for row in marked)
-    assert "traen otro tipo de dato" in marked[0][age].comment.text
+    age, amount = (planted.HEADER.index(one) + 1 for one in ("edad", "monto"))
+    marked = [row for row in rows.iter_rows(min_row=2) if row[amount].comment and row[amount].value == "doce mil"]
+    assert {row[0].value for row in marked} == set(told.places["amount-in-words"])
+    assert all(row[amount].fill.fgColor.rgb == "00F8D7DA" for row in marked)
+    assert "traen otro tipo de dato" in marked[0][amount].comment.text
+    aged = {row[0].value: row[age].value for row in rows.iter_rows(min_row=2) if row[age].comment}
+    assert "personal" in aged[told.places["age-in-words"][0]]  # it singles people out: marked, and not shown
 
 
 def test_a_formula_in_a_file_is_text_in_the_workbook(tmp_path: Path) -> None:
@@ -246,3 +249,19 @@ def test_a_jump_in_the_number_of_rows_is_told(tmp_path: Path) -> None:
 
     assert jumped() == 1
     assert jumped("--drift", "0.5") == 0
+
+
+def test_victims_without_names_are_warned_of_and_written_coarser(tmp_path: Path) -> None:
+    file = reference_table("victimas_sin_nombre.csv")
+
+    said = tequio("check", file, code=4)
+    tequio("convert", file, tmp_path / "meses.csv", "--coarsen", "months", code=4)
+    tequio("convert", file, tmp_path / "años.csv", "--coarsen", "years")
+
+    assert "40 de 40 filas son únicas" in said
+    assert "--coarsen years (filas únicas: 0)" in said
+    assert "1,60 a 69,Mujer,Arma blanca,2024" in (tmp_path / "años.csv").read_text(encoding="utf-8").splitlines()
+    assert "--coarsen" in tequio("convert", file, tmp_path / "x.csv", "--coarsen", "days", code=2)
+    places = reference_table("municipio-con-nombre.csv")
+    assert "No se encontraron" in tequio("convert", places, tmp_path / "x.csv", "--coarsen", "years", code=1)
+    assert not (tmp_path / "x.csv").exists()

@@ -14,7 +14,7 @@ from tequio.catalogue.actions import draft_dataset, keep_version, publish_versio
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.copies import _SERVING, provide_database
 from tequio.files import queries as files
-from tequio.tables.store.preparing import Prepared, prepare_version
+from tequio.tables.store.preparing import USUAL, Asked, Prepared, prepare_version
 
 REQUESTS = """folio,fecha,tema,sexo,dias
 A-001,2022-11-03,Obra pública,Mujer,9
@@ -43,24 +43,24 @@ def draft(world: SimpleNamespace, at: datetime, **more: Any) -> Dataset:
     return draft_dataset(institution=world.institutions.culture, values=DESCRIBED | more, actor=world.liaison, at=at)
 
 
-def keep(world: SimpleNamespace, dataset: Dataset, at: datetime, text: str = REQUESTS) -> Version:
+def keep(world: SimpleNamespace, dataset: Dataset, at: datetime, text: str = REQUESTS, asked: Asked = USUAL) -> Version:
     """Make a version of a CSV, and leave it unpublished."""
     dataset.refresh_from_db()
     with TemporaryDirectory(dir=files.incoming_folder()) as folder:
         before = provide_database(dataset.current) if dataset.current else None
         if before:
             _SERVING.forget(before)  # a site compares in a child; here an earlier test may have it open
-        prepared = _copy_version(text, Path(folder), before)
+        prepared = _copy_version(text, Path(folder), before, asked)
         return keep_version(dataset=dataset, prepared=prepared, actor=world.liaison, at=at)
 
 
-def _copy_version(text: str, folder: Path, before: Path | None) -> Prepared:
+def _copy_version(text: str, folder: Path, before: Path | None, asked: Asked) -> Prepared:
     """Let the engine make each version once: most tests have a few tables, one after the other."""
     key = (text, before.name if before else "")  # a database is named by its content
     if key not in _versions:
         with TemporaryDirectory() as apart:
             (source := Path(apart, "datos.csv")).write_text(text, encoding="utf-8")
-            prepared = prepare_version(source, Path(apart), before=before)
+            prepared = prepare_version(source, Path(apart), before=before, asked=asked)
             _versions[key] = prepared, {one.name: one.read_bytes() for one in Path(apart).glob(f"{prepared.sha256}.*")}
     prepared, made = _versions[key] if len(text) < _SMALL else _versions.pop(key)
     for name, content in made.items():

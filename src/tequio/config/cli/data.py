@@ -103,10 +103,16 @@ def convert(
         Path | None, typer.Option(help=_("Write the rows set aside and the cells left empty to this CSV."))
     ] = None,
     lists: Lists = None,
+    coarsen: Annotated[
+        str, typer.Option(metavar="months|years", help=_("Make coarser the columns that single people out together."))
+    ] = "",
 ) -> int:
     from tequio.config.cli import data_checking, data_writing
 
-    return data_writing.run_convert(file, to, part, data_checking.read_terms(rules, lists), aside)
+    terms = data_checking.read_terms(rules, lists)
+    if coarsen:
+        return data_writing.run_coarsen(file, to, part, terms, aside, coarsen)
+    return data_writing.run_convert(file, to, part, terms, aside)
 
 
 @command(_("Describe a table: write its Table Schema, and a dictionary to fill in."), group=group)

@@ -83,6 +83,9 @@ def _check_one(file: Path, part: str, terms: Terms, reports: Reports) -> Verdict
         print_json(plain.as_json(held.found, tongue()))
     else:
         typer.echo("\n".join(plain.lines(held.found, tongue())))
+        for way in next((one.coarsenings for one in held.found.suspicions if one.coarsenings), ()):
+            says = _("To write it so: tequio data convert FILE NEW.csv --coarsen %(way)s (unique rows: %(alone)s)")
+            typer.echo(says % {"way": way.code, "alone": f"{way.alone:,}"})
     return Verdict(file, part, held.found)
 
 

@@ -62,6 +62,28 @@ def run_convert(file: Path, to: Path, part: str, terms: Terms, aside: Path | Non
     return WARNED if typed.is_short else 0
 
 
+def run_coarsen(file: Path, to: Path, part: str, terms: Terms, aside: Path | None, code: str) -> int:
+    """Write a table with coarser ages, days and places, and say what personal data is still in it."""
+    from tequio.tables.personal.findings import findings
+    from tequio.tables.store.screening import coarsen_table
+
+    if code not in ("months", "years") or aside:
+        raise typer.BadParameter(_("Write months or years, and do not ask for --aside too."), param_hint="--coarsen")
+    if to.suffix not in (".csv", ".parquet", ".duckdb"):
+        raise typer.BadParameter(_("Its name ends with .csv, .parquet or .duckdb"), param_hint="TO")
+    _refuse_taken({"TO": to})
+    with checked.hold_file(file, terms, part=part) as held, _draft_file(to) as draft:
+        is_short = tell_doubts(file, [one for one in held.found.findings if one.is_loss], shows_text=False)
+        left = coarsen_table(held, code)
+        version = publish(left.table, left.found, held.scratch / "version", source="", sort=())
+        _write_version(draft, version)
+    typer.echo(_("%(rows)s rows were written to %(file)s.") % {"rows": f"{version.rows:,}", "file": to})
+    said = [*left.findings, *findings(left.open)]
+    for text in dict.fromkeys(one.say(tongue()) for one in said):
+        complain(text)
+    return WARNED if said or is_short or version.unread else 0
+
+
 def _write_version(to: Path, version: Version) -> None:
     if to.suffix == ".csv":
         from tequio.tables.store.exporting import as_csv

@@ -31,7 +31,7 @@ from tequio.tables.personal.suspicion import Suspicion
 
 log = logging.getLogger("tequio.files")
 
-RULES = 4  # raised when more is found, or less: the job then looks at stored files again
+RULES = 5  # raised when more is found, or less: the job then looks at stored files again
 TABLES = ("csv", "xlsx", "ods", "json", "geojson")
 WORKBOOKS = ("xlsx", "ods")
 COPIED = ("csv", "xlsx")  # what a copy without some columns can be written as

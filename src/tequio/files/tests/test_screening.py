@@ -15,6 +15,7 @@ from tequio.files.tests import makers, people
 from tequio.files.vocab import Cause
 from tequio.paper.tests.printed import PROGRAMS, printed
 from tequio.tables.personal.tests import made_up
+from tequio.tables.tests.brought import reference_table
 from tests import waiting
 
 NEIGHBOURS = people.neighbours()
@@ -49,6 +50,14 @@ def test_the_columns_of_a_directory_are_left_out(tmp_path: Path, name: str, cont
         ("name", "Nombre", 30),
         ("telephone", "Teléfono", 30),
     ]
+
+
+@pytest.mark.slow
+def test_victims_without_names_are_not_in_the_public_copy(tmp_path: Path) -> None:
+    found = screen(tmp_path, "casos.csv", reference_table("victimas_sin_nombre.csv").read_bytes())
+
+    assert found.left_out == {"": ["edad", "identidad_genero", "lugar_hecho", "modalidad", "fecha_hecho"]}
+    assert {(one.kind, one.count) for one in found.found} == {("combination", 40)}
 
 
 @pytest.mark.slow

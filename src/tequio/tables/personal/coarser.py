@@ -27,6 +27,8 @@ def expression(decision: Decision) -> str:
             return f"CASE WHEN regexp_matches({text}, '^[0-9]{{5}}$') THEN left({text}, {int(decision.step)}) END"
         case Do.GRID:
             return _grid_sql(text, decision.step)
+        case Do.MUNICIPALITY:
+            return f"CASE WHEN regexp_matches({text}, {engine.quote_text(_PLACE_KEY)}) THEN left({text}, 5) END"
         case Do.STATE:
             return _state_sql(text)
         case _:
@@ -35,6 +37,7 @@ def expression(decision: Decision) -> str:
 
 def _bands_sql(text: str, width: int, top: int) -> str:
     """Write "20 a 29", which no spreadsheet takes for a date as it does "10-12"."""
+    text = f"regexp_replace({text}, ' ?[Aa][ñÑnN][Oo][Ss]?$', '')"
     low = f"(floor(TRY_CAST({text} AS DOUBLE) / {width}) * {width})::BIGINT"
     band = f"{low} || ' a ' || ({low} + {width - 1})"
     if not top:
@@ -50,10 +53,7 @@ def _day_sql(text: str) -> str:
     written = f"regexp_extract({written}, {engine.quote_text(_DAY)}, 1)"
     written = f"regexp_replace({written}, '^([0-9]{{4}})([0-9]{{2}})([0-9]{{2}})$', '\\1/\\2/\\3')"
     written = f"translate({written}, '.-', '//')"
-    return (
-        f"CASE WHEN regexp_matches({written}, '^[0-9]{{4}}') THEN try_strptime({written}, '%Y/%m/%d') "
-        f"ELSE try_strptime({written}, '%d/%m/%Y') END"
-    )
+    return f"try_strptime({written}, ['%Y/%m/%d', '%d/%m/%Y'])"
 
 
 def _grid_sql(text: str, degrees: str) -> str:

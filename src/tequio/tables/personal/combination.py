@@ -1,44 +1,33 @@
-"""Columns that name nobody, and together single a person out: age or birth, sex, and where she lives.
+"""Columns that name nobody, and together single a person out: age or birth, sex, a place, a day.
 
 Source: L. Sweeney, "k-anonymity: a model for protecting privacy" (2002). A neighbourhood is small enough; a whole
-municipality only where the row tells something sensitive, or the very day of birth. A table of counts has no person in
-a row: its small cells are the matter of `small`.
+municipality only where the row tells something sensitive, or a very day. A table of counts has no person in a row: its
+small cells are the matter of `small`.
 """
 
 from __future__ import annotations
 
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from math import prod
 from typing import Any
 
 from tequio.tables.engine import quote_text
-from tequio.tables.personal import kinds
+from tequio.tables.personal.traits import AGES, DAYS, FAR, NEAR, Cells, Trait, read_traits
 
-_AGE = r"^(edad|age)\b|\bedad( (en )?(anos|anios))?$|\b(ano|anio|anyo) (de )?nac(imiento)?\b"
-_NOT_ONE = r"\b(promedio|media|mediana|minima|maxima|min|max|grupo|rango|tramo|tipo|unidad)\b"
-_SEX = r"\b(sexo|genero|sex|gender)\b"
-_NEAR = (
-    r"\b(colonia|barrio|localidad|manzana|ageb|vereda|aldea|caserio|asentamiento|fraccionamiento|comunidad|calle"
-    r"|cp|c p|codigo postal|seccion (electoral|censal))(e?s)?\b(?! autonoma)"
-)
-_FAR = r"\b(municipio|mun|alcaldia|comuna|canton|distrito|parroquia|ciudad|lat|latitud|latitude)\b"
-_SENSITIVE = (
-    r"\b(diagnosticos?|enfermedad(es)?|padecimientos?|patologias?|comorbilidad(es)?|cie|vih|diabetes|discapacidad"
-    r"|embarazo|embarazada|adiccion(es)?|causa (de )?(muerte|defuncion)|religion|etnia|indigena|orientacion sexual"
-    r"|desapar[a-z]+|suicidio"
-    r"|delitos?|violencia|(situacion|estatus|condicion) migratori[ao]|afiliacion (politica|sindical))\b"
-)
-_ANIMALS = r"\b(especie|mascotas?|animal(es)?|perros?|ganado)\b"
 _COUNTS = (
     r"^((total|numero|num|nro|no|n|cantidad|cant) (de )?)?(total(es)?|cantidad|conteo|recuento|casos|personas|poblacion"
     r"|pob|habitantes|defunciones|nacimientos|frecuencia|matricula|hombres|mujeres|pacientes|alumnos|beneficiarios"
-    r"|victimas|consultas|count|tasa|porcentaje)( total| [0-9]{4})?$"
+    r"|victimas|consultas|atenciones|egresos|registros|freq|count|tasa|porcentaje)( total| [0-9]{4})?$"
 )
 _SURE_COUNTS = r"\b(conteo|recuento|casos|poblacion|pob|habitantes|defunciones|nacimientos|count)\b"
+_NO_COUNT = r"\b(id|folio|clave|cve|ani?o|dias?|mes(es)?|horas?|minutos?|monto|importe|costo|peso|talla)\b"
 _SMALL = 100
+_NUMBER = r"[0-9][0-9,.]*"
 _EXACT_AGE = r"^ *[0-9]{1,4}(?:[.,][0-9]+)?(?: ?[Aa][ñÑnN][Oo][Ss]?)? *$"
 _LEAST_GRID = 12  # rows
+_LEAST_UNPLACED = 0.2  # of the rows are alone, where no place is smaller than a state
+_REPEATS = 5  # that chance would have brought about, had the rows been people
 
 Ask = Callable[[str], Sequence[Any]]  # the one row that some aggregates give
 
@@ -62,34 +51,80 @@ def is_counted(plains: Mapping[str, str], texts: Mapping[str, str], ask: Ask, *,
     return False
 
 
+def is_summed(
+    plains: Mapping[str, str], traits: Mapping[str, Trait], cells: Cells, texts: Mapping[str, str], ask: Ask
+) -> bool:
+    """Tell a table of counts by its cells: beside some whole numbers, no row is like another, where people would be.
+
+    Among n people who fall into c groups, some n² / 2c pairs are alike.
+    """
+    numbers = [one for one, some in cells.items() if some and all(re.fullmatch(_NUMBER, cell) for cell in some)]
+    figures = [one for one in numbers if traits.get(one, Trait.SEEMING_AGE) is Trait.SEEMING_AGE]
+    if not any(_may_count(plains[one], cells[one]) for one in figures):
+        return False
+    keys = [one for one in cells if one not in figures]
+    asked = [f"count(DISTINCT hash({', '.join(texts[one] for one in keys)}))"]
+    asked += [f"approx_count_distinct({texts[one]})" for one in keys]
+    rows, different, *counts = ask(f"count(*), {', '.join(asked)}")
+    varieties: dict[str, int] = {}  # a place is often there twice, by key and by name
+    for one, count in zip(keys, counts, strict=True):
+        group = "" if traits.get(one) in {*NEAR, *FAR, Trait.STATE} else one
+        varieties[group] = max(varieties.get(group, 1), count)
+    is_repeated = 2 * max(counts) <= rows  # no key, such as an instant, tells the rows apart by itself
+    return bool(is_repeated and rows == different and rows * rows >= 2 * _REPEATS * prod(varieties.values()))
+
+
+def _may_count(plain: str, cells: Sequence[str]) -> bool:
+    """Tell whether numbers may be of people: not so a year, the number of the row, or what is called something else."""
+    is_whole = not any(re.search(r"[.,][0-9]{1,2}$", one.removesuffix(".0")) for one in cells)
+    return is_whole and 1 < len(set(cells)) < len(cells) and not re.search(_NO_COUNT, plain)
+
+
+def choose_traits(plains: Mapping[str, str], births: Sequence[str], cells: Cells) -> dict[str, Trait]:
+    """Return the columns by which a person may be known, the age or birth first; none unless they are enough."""
+    traits = read_traits(plains, births, cells)
+    if not _is_enough(set(traits.values())):
+        return {}
+    first = next(column for age in AGES for column, trait in traits.items() if trait is age)
+    return {first: traits[first], **traits}
+
+
+def _is_enough(has: Collection[Trait]) -> bool:
+    sex, sensitive = Trait.SEX in has, Trait.SENSITIVE in has
+    near, day = not NEAR.isdisjoint(has), not DAYS.isdisjoint(has)
+    place = near or not FAR.isdisjoint(has)
+    with_sex = sex and (near or day or (place and sensitive))
+    if Trait.BIRTH in has:
+        return with_sex or place or (sex and sensitive)
+    if Trait.AGE in has:
+        return with_sex or (near and sensitive) or (day and (near or sensitive))
+    return with_sex and Trait.SEEMING_AGE in has and (place or Trait.STATE in has or sensitive)
+
+
 def choose_columns(plains: Mapping[str, str], births: Sequence[str]) -> tuple[list[str], list[str]]:
-    """Return the columns by which a person may be known, the age or birth first, and those that are sensitive."""
-    of_one = {column: plain for column, plain in plains.items() if not re.search(_NOT_ONE, plain)}
-    ages = list(births) or _find_columns(of_one, _AGE)
-    if not ages or _find_columns(plains, _ANIMALS):
-        return [], []
-    others = {column: plain for column, plain in plains.items() if not kinds.BIRTH.header.search(plain)}
-    sensitive = [one for one in _find_columns(others, _SENSITIVE) if not plains[one].startswith(("fecha", "edad"))]
-    sexes = [one for one in _find_columns(plains, _SEX) if one not in sensitive]
-    near, far = _find_columns(of_one, _NEAR), _find_columns(of_one, _FAR)
-    places = near or (far if sensitive or births else [])
-    is_enough = (sexes and places) or (near and sensitive) or (births and (places or (sexes and sensitive)))
-    known = list(dict.fromkeys([ages[0], *sexes[:1], *places[:1]]))
-    return (known, [one for one in sensitive if one not in known]) if is_enough else ([], [])
+    """Return, by their headings alone, the columns by which a person may be known, and those that are sensitive."""
+    traits = choose_traits(plains, births, {})
+    sensitive = [column for column, trait in traits.items() if trait is Trait.SENSITIVE]
+    return [column for column in traits if column not in sensitive], sensitive
 
 
 def select_alone(texts: Sequence[str], source: str, place: str, *, is_birth: bool, most_rows: int) -> str:
-    """Return the question of how many rows there are, how many are alone, the first of those, and each variety."""
-    keys = ", ".join(f"{text} AS key{at}" for at, text in enumerate(texts))
-    given = [f"key{at} <> ''" for at in range(len(texts))]
-    if not is_birth:
-        given.append(f"regexp_matches(key0, {quote_text(_EXACT_AGE)})")
-    varieties = ", ".join(f"count(DISTINCT key{at})" for at in range(len(texts)))
+    """Return the question of how many rows there are, how many are alone, and the first of those.
+
+    Unless `is_birth`, only rows count whose first text is an exact age.
+    """
+    exact = "true" if is_birth else f"regexp_matches({texts[0]}, {quote_text(_EXACT_AGE)})"
     return (
-        f"SELECT sum(size), count(*) FILTER (WHERE size = 1), min(first_, {most_rows}) FILTER (WHERE size = 1), "
-        f"{varieties} FROM (SELECT {keys}, count(*) AS size, min({place}) AS first_ FROM {source} GROUP BY ALL) "
-        f"WHERE {' AND '.join(given)}"
+        f"SELECT sum(size), count(*) FILTER (WHERE size = 1), min(first_, {most_rows}) FILTER (WHERE size = 1) "
+        f"FROM (SELECT count(*) AS size, min({place}) AS first_ FROM {source} WHERE {exact} "
+        f"GROUP BY hash({', '.join(texts)}))"
     )
+
+
+def is_few(traits: Collection[Trait], rows: int, alone: int) -> bool:
+    """Tell whether too few rows are alone to speak of: without a small place, some always are."""
+    is_placed = Trait.BIRTH in traits or not (NEAR | FAR).isdisjoint(traits)
+    return alone < (1 if is_placed else max(1, _LEAST_UNPLACED * rows))
 
 
 def is_grid(rows: int, alone: int, varieties: Sequence[int]) -> bool:

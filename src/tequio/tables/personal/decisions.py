@@ -6,7 +6,8 @@
  {"column": "fecha", "do": "month"},  or "year"
  {"column": "cp", "do": "prefix", "digits": 2},
  {"column": "latitud", "do": "grid", "degrees": "0.1"},
- {"column": "municipio", "do": "state"},
+ {"column": "cvegeo", "do": "municipality"},  or "state"
+ {"do": "officials"},  the names of public servants, in all columns that hold nothing else (officials.py)
  {"do": "aggregate", "by": ["sexo", "edad"], "least": 5}]
 
 A hash is not offered, nor the first letter of a text: neither makes anybody anonymous.
@@ -37,10 +38,11 @@ class Do(StrEnum):
     YEAR = "year"
     PREFIX = "prefix"
     GRID = "grid"
+    MUNICIPALITY = "municipality"
     STATE = "state"
 
 
-AGGREGATE = "aggregate"
+AGGREGATE, OFFICIALS = "aggregate", "officials"
 _HASHES = frozenset(
     {"hash", "sha1", "sha256", "sha512", "md5", "hmac", "encrypt", "pseudonym", "pseudonymise", "token"}
 )
@@ -65,6 +67,7 @@ class Decisions:
     columns: tuple[Decision, ...] = ()
     by: tuple[str, ...] = ()
     least: int = LEAST
+    names_officials: bool = False
 
     def find(self, column: str) -> Decision | None:
         """Return what was decided about a column."""
@@ -104,10 +107,12 @@ def parse(data: object) -> Decisions:
             if by:
                 raise Unreadable("decision-twice", _("The table is aggregated twice. Leave one of the two out."))
             by, least = _read_aggregate(one)
+        elif one["do"] == OFFICIALS:
+            _refuse_unknown_words(one, {"do"}, OFFICIALS)
         else:
             columns.append(_read_decision(one, place))
     _refuse_doubles(columns)
-    return Decisions(tuple(columns), by, least)
+    return Decisions(tuple(columns), by, least, {"do": OFFICIALS} in data)
 
 
 def _read_decision(one: Mapping[str, Any], place: int) -> Decision:
@@ -117,7 +122,7 @@ def _read_decision(one: Mapping[str, Any], place: int) -> Decision:
     _refuse_what_deceives(column, do)
     if do not in Do.__members__.values():
         says = _("Column “%(column)s”: “%(do)s” is not offered. Choose one of: %(offered)s.")
-        raise Unreadable("decision-unknown", says, column=column, do=do, offered=", ".join([*Do, AGGREGATE]))
+        raise Unreadable("decision-unknown", says, column=column, do=do, offered=", ".join([*Do, AGGREGATE, OFFICIALS]))
     values = _VALUES[Do(do)](one, column)
     _refuse_unknown_words(one, {"column", "do", *values.told}, column)
     return Decision(column, Do(do), values.because, values.step, values.top)
@@ -191,6 +196,7 @@ _VALUES: Mapping[Do, Callable[[Mapping[str, Any], str], _Values]] = {
     Do.YEAR: _read_nothing,
     Do.PREFIX: _read_digits,
     Do.GRID: _read_grid,
+    Do.MUNICIPALITY: _read_nothing,
     Do.STATE: _read_nothing,
 }
 

@@ -11,6 +11,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Example, Finding, error, note, warning
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE, Confidence, Suspicion
 
+COARSER = "personal-coarser"
 _FOREIGN = ngettext(
     "Column “%(column)s”: 1 cell holds the %(key)s of a person.",
     "Column “%(column)s”: %(n)s cells hold the %(key)s of a person.",
@@ -31,9 +32,10 @@ SAYS: dict[str, Says] = {
         "Column “%(column)s”: %(n)s cells hold a date of birth. Leave it out, or publish only the year.",
     ),
     COMBINATION: ngettext(
-        "Together, the columns %(column)s single out the person of 1 row. Leave some out, make them coarser, or "
-        "publish only counts.",
-        "Together, the columns %(column)s single out the people of %(n)s rows. Leave some out, make them coarser, or "
+        "Together, the columns %(column)s single people out: 1 of %(total)s rows is like no other, so whoever knows "
+        "that person can find the row without a name. Leave some out, make them coarser, or publish only counts.",
+        "Together, the columns %(column)s single people out: %(n)s of %(total)s rows are like no other, so whoever "
+        "knows one of those people can find their row without a name. Leave some out, make them coarser, or "
         "publish only counts.",
     ),
     STILL_ALONE: ngettext(
@@ -89,6 +91,16 @@ _ONE_IS_ENOUGH = ngettext(
     "After your changes, the columns %(column)s still single out the people of %(n)s rows. Publish only counts, or "
     "leave out one of these, which is enough: %(enough)s.",
 )
+_COARSENINGS = {
+    "months": _(
+        "Ages in ranges of ten, births by year, other days by month, and no neighbourhood or exact place (this "
+        "changes %(changed)s). Rows that would still be like no other: %(n)s of %(total)s."
+    ),
+    "years": _(
+        "Ages in ranges of ten, every day by its year, and no place smaller than a state (this changes %(changed)s). "
+        "Rows that would still be like no other: %(n)s of %(total)s."
+    ),
+}
 _OFFICIAL_CONTACT = ngettext(
     "Column “%(column)s”: 1 cell looks like contact data of an institution. See that it is nobody's own.",
     "Column “%(column)s”: %(n)s cells look like contact data of an institution. See that they are nobody's own.",
@@ -117,6 +129,7 @@ def _suspicion_findings(one: Suspicion) -> list[Finding]:
             return []
         one = replace(one, column=", ".join(one.together))
         key = {"enough": ", ".join(one.enough)} if one.enough else {}
+        key["total"] = one.filled
     if not one.cells and not one.unchecked:
         says = _OTHER_SHAPE if one.filled else _EMPTY
         return [note("personal-header", says, column=one.column, count=one.filled, kind=one.kind)]
@@ -141,4 +154,19 @@ def _suspicion_findings(one: Suspicion) -> list[Finding]:
         )
     if one.unchecked:
         found.append(warning(f"{code}-unchecked", _UNCHECKED, count=one.unchecked, column=one.column))
-    return found
+    return found + list_coarsenings(one)
+
+
+def list_coarsenings(one: Suspicion) -> list[Finding]:
+    """Say of each way to make a combination coarser how many rows it would leave alone."""
+    return [
+        note(
+            COARSER,
+            _COARSENINGS[way.code],
+            count=way.alone,
+            way=way.code,
+            changed=", ".join(column for column, _do in way.changes),
+            total=one.filled,
+        )
+        for way in one.coarsenings
+    ]

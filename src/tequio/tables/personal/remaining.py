@@ -11,18 +11,17 @@ from collections.abc import Sequence
 import duckdb
 
 from tequio.tables import engine
-from tequio.tables.mexico.shape import words
-from tequio.tables.personal import combination, kinds
+from tequio.tables.personal import combination
 from tequio.tables.personal.rows import Number, source_with_places
 from tequio.tables.personal.scan import MOST_ROWS
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE, Confidence, Suspicion
+from tequio.tables.personal.traits import Trait
 
 
 def list_telling(columns: Sequence[str], first: Sequence[Suspicion]) -> list[str]:
     """Return those of some columns by which a person may be known, in a table of which `first` was suspected."""
-    births = [one.column for one in first if one.kind == kinds.BIRTH.code and one.column in columns]
-    named = [one for one in births if kinds.BIRTH.place(words(one)).named]
-    return combination.choose_columns({one: words(one) for one in columns}, named)[0]
+    telling = {one.column for one in first if one.kind == COMBINATION and one.trait != Trait.SENSITIVE}
+    return [one for one in columns if one in telling]
 
 
 def suspect_remaining(
@@ -40,12 +39,12 @@ def suspect_remaining(
     before = list_telling(delivered, first)
 
     def count_alone(left: Sequence[str]) -> tuple[list[str], int, int, Sequence[int]]:
-        known = list_telling(left, first) or [one for one in before if one in left]
+        known = [one for one in before if one in left]
         if len(known) < 2:
             return [], 0, 0, ()
         texts = [f"CAST({engine.quote_name(one)} AS VARCHAR)" for one in known]
         asked = combination.select_alone(texts, source, place, is_birth=True, most_rows=MOST_ROWS)
-        ((rows, alone, firsts, *_varieties),) = connection.execute(asked).fetchall()
+        ((rows, alone, firsts),) = connection.execute(asked).fetchall()
         return known, rows, alone, firsts
 
     known, rows, alone, firsts = count_alone(columns)

@@ -19,16 +19,19 @@ from tequio.tables import engine
 from tequio.tables.mexico.shape import words
 from tequio.tables.personal import combination, foreign, kinds
 from tequio.tables.personal.believing import CONTACTS, believe
+from tequio.tables.personal.coarsening import try_coarsenings
 from tequio.tables.personal.kinds import KINDS
 from tequio.tables.personal.rows import Number, below_header, source_with_places
 from tequio.tables.personal.setting import Noun, is_called_after, read_noun, read_setting
 from tequio.tables.personal.sifting import Candidates, Few, Sought, find_candidates, select_few, select_rows
 from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion, Verdict
 from tequio.tables.personal.tally import Tally, judge_candidates
+from tequio.tables.personal.traits import Cells, Trait
 
 MOST_CANDIDATES = 200_000  # different texts of one kind in one column
 MOST_ROWS = 5  # numbers of rows that are told as examples
 _STRAY = 0.1  # of a column: fewer people do not make it a list of them
+_STRETCHES, _STRETCH, _CELLS, _LETTERS = 20, 20, 20_000, 40  # what is read to tell the traits of columns
 
 
 def scan(
@@ -144,26 +147,45 @@ class _Look:
         births = [
             one for one in suspicions if one.kind == kinds.BIRTH.code and kinds.BIRTH.place(plains[one.column]).named
         ]
-        known, sensitive = combination.choose_columns(plains, [one.column for one in births])
-        if not known and not births:
+        cells = self._read_cells() if len(self.columns) > 1 else {}
+        traits = combination.choose_traits(plains, [one.column for one in births], cells)
+        if not traits and not births:
             return suspicions
         texts = {column: self._text_sql(column) for column in self.columns}
         if combination.is_counted(plains, texts, self._read_row, has_births=bool(births)):
             is_listed = any(one.needs_decision and one not in births for one in suspicions)
             return [one for one in suspicions if is_listed or one not in births]
-        if not known:
+        if not traits or (not births and combination.is_summed(plains, traits, cells, texts, self._read_row)):
             return suspicions
-        asked = combination.select_alone(
-            [texts[one] for one in known], self.source, self.place, is_birth=bool(births), most_rows=MOST_ROWS
-        )
-        ((rows, alone, firsts, *varieties),) = self.connection.execute(asked).fetchall()
-        if not alone or (not births and combination.is_grid(rows, alone, varieties)):
-            return suspicions
-        together = tuple(one for one in self.columns if one in known or one in sensitive)
-        how, at = Confidence.LIKELY if sensitive else Confidence.POSSIBLE, tuple(map(self.number, firsts))
-        return suspicions + [
-            Suspicion(COMBINATION, one, alone, rows, how, rows=at, together=together) for one in together
-        ]
+        return suspicions + self._suspect_together(traits, cells)
+
+    def _suspect_together(self, traits: Mapping[str, Trait], cells: Cells) -> list[Suspicion]:
+        known = {column: trait for column, trait in traits.items() if trait is not Trait.SENSITIVE}
+        texts, is_birth = [self._text_sql(one) for one in known], Trait.BIRTH in known.values()
+        is_exact = is_birth or all(map(str.isdecimal, cells[next(iter(known))]))
+        asked = combination.select_alone(texts, self.source, self.place, is_birth=is_exact, most_rows=MOST_ROWS)
+        ((rows, alone, firsts),) = self.connection.execute(asked).fetchall()
+        if combination.is_few(set(known.values()), rows or 0, alone):
+            return []
+        if not is_birth and rows == alone:
+            varieties = self._read_counts(*(f"count(DISTINCT {one})" for one in texts))
+            if combination.is_grid(rows, alone, varieties):
+                return []
+        together = tuple(one for one in self.columns if one in traits)
+        how = Confidence.LIKELY if len(known) < len(traits) else Confidence.POSSIBLE
+        ways = () if self.is_wary else try_coarsenings(self.connection, self.source, known)
+        found = Suspicion(COMBINATION, "", alone, rows, how, rows=tuple(map(self.number, firsts)), together=together)
+        return [replace(found, column=one, trait=traits[one], coarsenings=ways) for one in together]
+
+    def _read_cells(self) -> Cells:
+        """Return the beginnings of some cells of each column, from stretches that lie evenly in the table."""
+        ((last,),) = self.connection.execute(f"SELECT max({self.place}) FROM {self.source}").fetchall()
+        rows, stretch = (last or 0) + 1, max(4, min(_STRETCH, _CELLS // (_STRETCHES * len(self.columns))))
+        apart = max(stretch, -(-rows // _STRETCHES))
+        texts = ", ".join(f"trim(left({self._text_sql(one)}, {_LETTERS}))" for one in self.columns)
+        where = f"{self.place} % {apart} < {stretch}"
+        read = self.connection.execute(f"SELECT {texts} FROM {self.source} WHERE {where}").fetchall()
+        return {column: [row[at] for row in read if row[at]] for at, column in enumerate(self.columns)}
 
     def suspect_homes(self, suspicions: Sequence[Suspicion]) -> list[Suspicion]:
         """Suspect the place of a home where the same table has somebody: exact coordinates, a street and a number."""

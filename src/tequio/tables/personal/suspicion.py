@@ -32,6 +32,15 @@ class Verdict(IntEnum):
 
 
 @dataclass(frozen=True, slots=True)
+class Coarsening:
+    """One way to make the columns of a combination coarser: what is done with each, and how many rows stay alone."""
+
+    code: str
+    changes: tuple[tuple[str, str], ...]
+    alone: int
+
+
+@dataclass(frozen=True, slots=True)
 class Suspicion:
     """One kind of personal data in one column.
 
@@ -41,7 +50,8 @@ class Suspicion:
     name announces a kind, and in which no cell has its shape, has 0 cells. `rows` are numbers of a few rows.
 
     Of a COMBINATION there is one for each of the columns that are `together`; its `cells` are the rows that are alone.
-    So of STILL_ALONE, where leaving out any one of the columns that are `enough` leaves no row alone.
+    So of STILL_ALONE, where leaving out any one of the columns that are `enough` leaves no row alone. `trait` is
+    what the column tells (traits.py), and `coarsenings` what can be done with all of them.
     """
 
     kind: str
@@ -55,6 +65,8 @@ class Suspicion:
     rows: tuple[int, ...] = ()
     together: tuple[str, ...] = ()
     enough: tuple[str, ...] = ()
+    trait: str = ""
+    coarsenings: tuple[Coarsening, ...] = ()
 
     @property
     def share(self) -> float:

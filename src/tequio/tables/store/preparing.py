@@ -22,7 +22,9 @@ from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.masking import drop_text
 from tequio.tables.personal import findings as personal
+from tequio.tables.personal.coarsening import write_decisions
 from tequio.tables.personal.decisions import Decisions, Do
+from tequio.tables.personal.officials import list_official_names
 from tequio.tables.reading import workbook
 from tequio.tables.reading.sniffing import Kind, kind_of
 from tequio.tables.reports import mending
@@ -157,7 +159,8 @@ def _review_table(held: checked.Held, decided: Decisions) -> tuple[list[Finding]
 
 
 def _asks_decision(finding: Finding) -> bool:
-    return finding.code.startswith("personal-") and finding.severity is not Severity.NOTE
+    is_personal = finding.code.startswith("personal-")
+    return is_personal and (finding.severity is not Severity.NOTE or finding.code == personal.COARSER)
 
 
 def _tell_findings(first: Sequence[Finding], screened: Screened, last: Sequence[Finding]) -> dict[str, Any]:
@@ -180,7 +183,7 @@ def _tell_screening(held: checked.Held, screened: Screened, decided: Decisions) 
             suspect = {
                 "column": name,
                 "kinds": {one.kind: str(one.confidence) for one in mine},
-                "findings": [mending.tell_privately(one) for one in said],
+                "findings": [mending.tell_privately(one) for one in said if one.code != personal.COARSER],
                 "offers": [str(do) for do in screening.offer_coarser(held.found, mine, name)],
                 "is_open": name in waiting,
                 "is_decided": decided.find(name) is not None,
@@ -188,7 +191,18 @@ def _tell_screening(held: checked.Held, screened: Screened, decided: Decisions) 
             suspects.append(suspect)
     sheet = next((one.values["sheet"] for one in held.table.findings if one.code == "other-sheets"), "")
     told = {"rows": held.table.rows, "columns": held.table.columns, "sheet": sheet, "suspects": suspects}
+    told["officials"] = list_official_names(held.table.columns, screened.suspicions)
+    told["coarsenings"] = _tell_coarsenings(held)
     return told | ({"problem": mending.say_in_both(screened.problem)} if screened.problem else {})
+
+
+def _tell_coarsenings(held: checked.Held) -> list[dict[str, Any]]:
+    """Tell each way to make coarser all the columns that single people out, with the decisions that it stands for."""
+    return [
+        {"code": way.code, "text": mending.say_in_both(said), "decisions": write_decisions(way.changes)}
+        for one in [one for one in held.found.suspicions if one.coarsenings][:1]
+        for way, said in zip(one.coarsenings, personal.list_coarsenings(one), strict=True)
+    ]
 
 
 def _open_version(version: Version, held: checked.Held, stack: ExitStack) -> duckdb.DuckDBPyConnection:

@@ -7,7 +7,6 @@ file that was sorted by name would tell the names.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -16,16 +15,17 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.assessment import Assessment, assess
 from tequio.tables.checked import Held
 from tequio.tables.finding import Finding
-from tequio.tables.kinds.reading import Kind
 from tequio.tables.limits import Unreadable
 from tequio.tables.loading import Loaded
-from tequio.tables.mexico.shape import words
 from tequio.tables.personal import decisions as deciding
 from tequio.tables.personal import treatment
-from tequio.tables.personal.decisions import Decisions, Do
+from tequio.tables.personal.coarsening import OFFERS, write_decisions
+from tequio.tables.personal.decisions import OFFICIALS, Decision, Decisions, Do
+from tequio.tables.personal.officials import list_official_names
 from tequio.tables.personal.remaining import suspect_remaining
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE, Confidence, Suspicion
+from tequio.tables.personal.traits import Trait
 from tequio.tables.reports.mending import list_columns
 
 # By column, the kinds of personal data that somebody had before them when deciding, and how sure each was.
@@ -33,12 +33,6 @@ Seen = Mapping[str, Mapping[str, str]]
 
 _SURENESS = [Confidence.POSSIBLE, Confidence.LIKELY, Confidence.CERTAIN]
 _NEVER_A_NAME = frozenset({"curp", "rfc", "clabe", "ine", "email"})
-# How a column of such a name can be made coarser.
-_COARSER = (
-    (re.compile(r"\b(cp|c p|codigo postal)\b"), Do.PREFIX),
-    (re.compile(r"\b(lat|latitud|latitude|lon|lng|long|longitud|longitude)\b"), Do.GRID),
-    (re.compile(r"\b(cve|clave|cvegeo)\b"), Do.STATE),
-)
 
 
 @dataclass(frozen=True)
@@ -68,9 +62,11 @@ def select_decisions(held: Held, written: Sequence[Mapping[str, Any]], seen: See
     """Return the decisions that still hold: their column is there, and holds nothing that was not seen in it."""
     decided = deciding.parse(list(written))
     news = {one.column for one in held.found.suspicions if _is_news(one, seen)}
+    officials = list_official_names(held.table.columns, held.found.suspicions) if decided.names_officials else []
+    kept = [Decision(one, Do.KEEP, OFFICIALS) for one in officials if not decided.find(one)]
     holding = (
         one
-        for one in decided.columns
+        for one in (*decided.columns, *kept)
         if one.column in held.table.columns and (one.do is Do.DROP or one.column not in news)
     )
     return replace(decided, columns=tuple(holding))
@@ -119,6 +115,18 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
     return Screened(table, found, [*alone, *first, *fresh], left, True, treated.findings())
 
 
+def coarsen_table(held: Held, code: str) -> Screened:
+    """Treat a table in one of the ways that its check offered. Raises Unreadable."""
+    offered = next((one.coarsenings for one in held.found.suspicions if one.coarsenings), ())
+    if not offered:
+        raise Unreadable("nothing-to-coarsen", _("No columns of this table were found to single people out together."))
+    way = next((one for one in offered if one.code == code), offered[0])  # two ways that are alike are offered once
+    screened = treat_table(held, deciding.parse(write_decisions(way.changes)), {})
+    if screened.problem:
+        raise screened.problem
+    return screened
+
+
 def _find_still_alone(held: Held, decided: Decisions, first: Sequence[Suspicion]) -> list[Suspicion]:
     """Measure the treated table again, if a column that singled people out was changed. Counts hide who is alone."""
     altered = list_altered(held.table.columns, decided)
@@ -139,10 +147,8 @@ def offer_coarser(found: Assessment, suspicions: Sequence[Suspicion], column: st
     kinds = {one.kind for one in suspicions if one.column == column}
     if not kinds <= {COMBINATION, STILL_ALONE, "birth", "coordinates"}:
         return []
-    kind = next((one.reading.kind for one in found.columns if one.name == column), Kind.STRING)
-    if "birth" in kinds or kind in (Kind.DATE, Kind.DATETIME):
-        return [Do.YEAR, Do.MONTH]
+    if "birth" in kinds:
+        return list(OFFERS[Trait.BIRTH])
     if "coordinates" in kinds:
-        return [Do.GRID]
-    named = [do for name, do in _COARSER if name.search(words(column))]
-    return named[:1] or ([Do.BANDS] if kind in (Kind.INTEGER, Kind.NUMBER) else [])
+        return list(OFFERS[Trait.POINT])
+    return [do for one in suspicions if one.column == column for do in OFFERS.get(one.trait, ())]

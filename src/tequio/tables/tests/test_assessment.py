@@ -54,12 +54,19 @@ def test_a_dirty_file_is_not_called_valid_for_want_of_rules(tmp_path: Path) -> N
 
 
 @pytest.mark.slow
-def test_a_clean_file_gets_no_error_and_no_warning(tmp_path: Path) -> None:
+def test_a_clean_file_gets_no_error_and_no_warning_but_of_its_people(tmp_path: Path) -> None:
     planted.write(tmp_path / "p.csv", most_bytes=500_000, defects=0)
 
     found = assessed((tmp_path / "p.csv").read_bytes(), tmp_path, planted.SCHEMA)
 
-    assert [one for one in found.findings if one.severity is not Severity.NOTE] == []
+    assert [(one.code, one.column) for one in found.findings if one.severity is not Severity.NOTE] == [
+        (
+            "personal-combination",
+            "fecha_solicitud, fecha_respuesta, clave_municipio, municipio, sexo, edad, latitud, longitud",
+        ),
+        ("personal-coordinates", "latitud"),
+        ("personal-coordinates", "longitud"),
+    ]
 
 
 @pytest.mark.slow

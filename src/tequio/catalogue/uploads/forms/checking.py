@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from functools import cached_property
 from typing import Any
 
 from django import forms
@@ -11,6 +12,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.vocab import choose_sentence
+from tequio.tables.personal.decisions import OFFICIALS
 from tequio.tables.personal.small import LEAST
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE
 from tequio.web.forms import RefusableForm
@@ -25,6 +27,7 @@ _WAYS: dict[str, tuple[Any, dict[str, Any]]] = {
     "bands": (_("Publish ranges of ten: 20 to 29, 30 to 39…"), {"do": "bands", "width": 10}),
     "prefix": (_("Publish only its first three digits"), {"do": "prefix", "digits": 3}),
     "grid": (_("Round the location to about ten kilometres"), {"do": "grid", "degrees": "0.1"}),
+    "municipality": (_("Publish only the municipality"), {"do": "municipality"}),
     "state": (_("Publish only the state"), {"do": "state"}),
     "keep": (_("Publish it as it is, for the reason below"), {"do": "keep"}),
 }
@@ -84,7 +87,11 @@ class DecisionsForm(ReportForm):
         super().__init__(data, upload)
         self.columns: list[str] = upload.report["columns"]
         self.suspects = {self.columns.index(one["column"]): one for one in upload.report["suspects"]}
-        decided = {one.get("column"): one for one in upload.decisions}
+        decided = {one.get("column"): one for one in upload.decisions if one.get("do") != OFFICIALS}
+        self.officials = [self.columns.index(one) for one in upload.report.get("officials", ())]
+        self.coarsenings = {one["code"]: one for one in upload.report.get("coarsenings", ())}
+        self._add_officials()
+        self._add_together()
         for place, suspect in self.suspects.items():
             self._add_suspect(place, suspect, decided.get(suspect["column"], {}) if suspect["is_decided"] else {})
         every = [(str(place), name) for place, name in enumerate(self.columns)]
@@ -105,9 +112,37 @@ class DecisionsForm(ReportForm):
             required=False,
         )
 
+    def _add_officials(self) -> None:
+        if self.officials:
+            names = ", ".join(self.columns[one] for one in self.officials)
+            says = _("Names stand in %(columns)s. This box publishes them, and no other personal data.")
+            is_seen = all(self.suspects[one]["is_decided"] for one in self.officials)
+            self.fields["names_officials"] = forms.BooleanField(
+                label=_("These are the names of public servants, which the law makes public with their post"),
+                help_text=says % {"columns": names},
+                initial=is_seen and {"do": OFFICIALS} in self.upload.decisions,
+                required=False,
+            )
+
+    def _add_together(self) -> None:
+        if not self.coarsenings:
+            return
+        ways = [(code, choose_sentence(one["text"])) for code, one in self.coarsenings.items()]
+        way = self.fields["together"] = forms.ChoiceField(
+            label=_("What should be done with the columns that single people out?"),
+            help_text=_("What you change for one column, below, comes first."),
+            choices=[*ways, ("keep", _("Change nothing more, for the reason below")), (_LEAVE, _("Decide one by one"))],
+            widget=forms.RadioSelect,
+            required=False,
+        )
+        because = self.fields["because"] = forms.CharField(
+            label=_("If you publish it as it is, why can it be public?"), max_length=_LONGEST_REASON, required=False
+        )
+        way.is_needed = because.is_needed = True  # type: ignore[attr-defined]
+
     def _add_suspect(self, place: int, suspect: Mapping[str, Any], decided: Mapping[str, Any]) -> None:
         ways = [(code, _WAYS[code][0]) for code in ("drop", *suspect["offers"], "keep")]
-        if is_shared := set(suspect["kinds"]) <= {COMBINATION, STILL_ALONE}:
+        if is_shared := _is_shared(suspect):
             ways.insert(0, (_LEAVE, _("Do not change this one, and see whether changing the others is enough")))
         way = self.fields[f"do{place}"] = forms.ChoiceField(
             label=_("What should be done with “%(column)s”?") % {"column": suspect["column"]},
@@ -125,46 +160,99 @@ class DecisionsForm(ReportForm):
         )
         because.is_needed = True  # type: ignore[attr-defined]
 
-    @property
+    @cached_property
     def questions(self) -> list[dict[str, Any]]:
         """Each suspected column with its fields and findings; what several share is said once, and last."""
-        questions, said = [], set()
+        questions, said = [], {one["text"] for one in self.shared_findings}
         for place, suspect in sorted(self.suspects.items(), key=lambda one: COMBINATION in one[1]["kinds"]):
             findings = [one | {"text": choose_sentence(one["text"])} for one in suspect["findings"]]
-            fields = {"do": self[f"do{place}"], "because": self[f"because{place}"]}
+            is_shared = self.coarsenings and _is_shared(suspect)
+            group = OFFICIALS if place in self.officials else "together" if is_shared else ""
+            fields = {"do": self[f"do{place}"], "because": self[f"because{place}"], "group": group}
             questions.append(suspect | fields | {"findings": [one for one in findings if one["text"] not in said]})
             said |= {one["text"] for one in findings}
         return questions
 
+    @cached_property
+    def shared_findings(self) -> list[dict[str, Any]]:
+        """What is said of the columns that single people out, above the one question about them all."""
+        codes = (f"personal-{COMBINATION}", f"personal-{STILL_ALONE}") if self.coarsenings else ()
+        found = {one["code"]: one for suspect in self.suspects.values() for one in suspect["findings"]}
+        return [found[code] | {"text": choose_sentence(found[code]["text"])} for code in codes if code in found]
+
+    @property
+    def groups(self) -> dict[str, dict[str, Any]]:
+        """The questions that one answer settles: whether any of them is open, and whether one has its own answer."""
+        groups = {}
+        for name in (OFFICIALS, "together"):
+            mine = [one for one in self.questions if one["group"] == name]
+            is_unfolded = any(one["do"].errors or one["do"].value() not in (None, _LEAVE) for one in mine)
+            groups[name] = {
+                "questions": mine,
+                "is_open": any(one["is_open"] for one in mine),
+                "is_unfolded": is_unfolded,
+            }
+        return groups
+
     def clean(self) -> dict[str, Any]:
         """Ask for a decision on each column that would be published, and a reason for each that is kept."""
         given = super().clean()
+        if given.get("together") == "keep" and not given.get("because", "…"):
+            self.add_error("because", _("Say why everybody may read it, for whoever asks later."))
+        settled = {self.columns.index(one) for one in self._decide_together()}
+        if given.get("together") in self.coarsenings:
+            settled |= {place for place, one in self.suspects.items() if _is_shared(one)}
+        settled |= set(self.officials if given.get("names_officials") else ())
         for place in self.suspects:
             way, is_published = given.get(f"do{place}"), not given.get("by") or str(place) in given["by"]
-            if not way and is_published and f"do{place}" not in self.errors:
+            if not way and is_published and place not in settled and f"do{place}" not in self.errors:
                 self.add_error(f"do{place}", _("Choose what is done with this column."))
             elif way == "keep" and not given.get(f"because{place}", "…"):
                 self.add_error(f"because{place}", _("Say why everybody may read it, for whoever asks later."))
         return given
 
+    def _decide_together(self) -> dict[str, dict[str, Any]]:
+        """Return what the one answer says of each column; it keeps none that holds anything else."""
+        way = self.cleaned_data.get("together")
+        if way == "keep":
+            kept = {"do": "keep", "because": self.cleaned_data.get("because", "")}
+            return {
+                one["column"]: {"column": one["column"], **kept} for one in self.suspects.values() if _is_shared(one)
+            }
+        return {one["column"]: one for one in self.coarsenings.get(way, {}).get("decisions", ())}
+
     @property
     def arguments(self) -> dict[str, Any]:
         """The decisions."""
-        given = self.cleaned_data
+        given, together = self.cleaned_data, self._decide_together()
         decisions: list[dict[str, Any]] = [{"column": self.columns[int(one)], "do": "drop"} for one in given["dropped"]]
         for place in self.suspects:
-            if (way := given[f"do{place}"]) in _WAYS:
+            column, way = self.columns[place], given[f"do{place}"]
+            is_as_before = (
+                way != "drop" and way == self.fields[f"do{place}"].initial and given.get("together") in self.coarsenings
+            )
+            if column in together and (way not in _WAYS or is_as_before):
+                decisions.append(together[column])
+            elif way in _WAYS:
                 reason = {"because": given[f"because{place}"]} if way == "keep" else {}
-                decisions.append({"column": self.columns[place], **_WAYS[way][1], **reason})
+                decisions.append({"column": column, **_WAYS[way][1], **reason})
+        if given.get("names_officials"):
+            decisions.append({"do": OFFICIALS})
         if given["by"]:
             decisions.append({"do": "aggregate", "by": [self.columns[int(one)] for one in given["by"]]})
         return {"decisions": decisions}
+
+
+def _is_shared(suspect: Mapping[str, Any]) -> bool:
+    return set(suspect["kinds"]) <= {COMBINATION, STILL_ALONE}
 
 
 def describe_decision(decision: Mapping[str, Any]) -> Any:
     """Say in words what was decided."""
     if "by" in decision:
         return _("Only counts by %(columns)s") % {"columns": ", ".join(decision["by"])}
+    if decision["do"] == OFFICIALS:
+        return _("The names of public servants are published, as the law demands")
     if decision["do"] == "keep":
         return _("Published as it is: %(reason)s") % {"reason": decision["because"]}
     if decision["do"] == "drop":

@@ -16,6 +16,7 @@ from tequio.jobs import queries as jobs
 from tequio.jobs.vocab import SILENCE
 from tequio.kit.urn import parse
 from tequio.people.models import Tenure, User
+from tequio.tables.personal.decisions import OFFICIALS
 
 
 def uploads() -> QuerySet[Upload]:
@@ -52,7 +53,7 @@ def find_precedent(upload: Upload) -> dict[str, Any]:
     if last is None:
         return {}
     published = earlier.filter(stage=Stage.PUBLISHED).values_list("version__standing", flat=True).first()
-    decisions = [one for one in last.decisions if one["do"] != "keep" or published != Standing.ERASED]
+    decisions = [one for one in last.decisions if one["do"] not in ("keep", OFFICIALS) or published != Standing.ERASED]
     return {"sheet": last.sheet, "decisions": decisions, "seen": last.seen}
 
 

@@ -143,7 +143,7 @@ def _describe_upload(request: Request, upload: Upload) -> dict[str, Any]:
     dataset, can_decide = upload.dataset, policies.can_decide_upload(request.actor, upload)
     columns = upload.report.get("columns")
     ignored = {one["column"] for one in upload.report.get("suspects", ()) if not one["is_decided"]}
-    decided = [one for one in upload.decisions if "by" in one or columns is None or one["column"] in columns]
+    decided = [one for one in upload.decisions if "column" not in one or columns is None or one["column"] in columns]
     told = {
         "dataset": dataset,
         "version": dataset.current,

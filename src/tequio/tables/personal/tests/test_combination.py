@@ -5,6 +5,7 @@ from __future__ import annotations
 import pytest
 
 from tequio.tables.personal.decisions import find_undecided, parse
+from tequio.tables.personal.findings import COARSER
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.tests.made_up import table
 from tequio.tables.personal.treatment import apply
@@ -21,8 +22,8 @@ PATIENTS = {
 
 
 def alarms(text: str) -> dict[str, tuple[str, int]]:
-    found = bring(text)
-    return {one.code: (one.column, one.count) for one in found.findings if one.code.startswith("personal")}
+    found = [one for one in bring(text).findings if one.code != COARSER]
+    return {one.code: (one.column, one.count) for one in found if one.code.startswith("personal")}
 
 
 def test_the_reference_file_needs_a_decision() -> None:

@@ -1,0 +1,104 @@
+"""One answer for all columns that single people out, and one for all names of public servants."""
+
+from __future__ import annotations
+
+from typing import Any
+
+import pytest
+
+from tequio.catalogue.tests.test_uploads_report import AT, check, post, publish, read_page, read_stored, world
+from tequio.catalogue.tests.worlds_checking import check_here, make_curp
+from tequio.catalogue.uploads import actions
+from tequio.catalogue.uploads.models import Upload
+from tequio.catalogue.uploads.vocab import Stage
+from tequio.tables.personal.tests.made_up import a_name, a_telephone
+from tests.browser import Visit, axe, overflow
+
+__all__ = ["world"]
+pytestmark = [pytest.mark.slow, pytest.mark.django_db]
+
+PATIENTS = "a,b,c,d\n" + "".join(
+    f"{20 + n * 7 % 29},{'HM'[n % 2]},{('Celaya', 'Irapuato', 'Silao')[n % 3]},2024-{n % 11 + 1:02}-{n % 27 + 1:02}\n"
+    for n in range(60)
+)
+
+
+def write_payroll(**more: Any) -> str:
+    rows = [
+        [*a_name(n * 9).rsplit(" ", 2), "Analista", str(9000 + n), *(make(n) for make in more.values())]
+        for n in range(20)
+    ]
+    header = ["Nombre(s)", "Primer apellido", "Segundo apellido", "Cargo", "Sueldo", *more]
+    return "".join(",".join(row) + "\n" for row in (header, *rows))
+
+
+def answer(world: Any, upload: Upload, **data: Any) -> Upload:
+    assert post(world, upload, "columnas/", **data).status_code == 302
+    return check_here(upload, AT)
+
+
+def list_open(upload: Upload) -> list[str]:
+    return [one["column"] for one in upload.report["suspects"] if one["is_open"]]
+
+
+def test_what_was_promised_of_a_coarser_table_is_what_is_left(world: Any) -> None:
+    upload = check(world, PATIENTS)
+    assert "60 de 60 filas son únicas" in read_page(world, upload)
+
+    promised = upload.report["coarsenings"][0]["text"]["en"].split(": ")[-1].split()[0]
+    upload = answer(world, upload, together="months")
+    assert upload.stage == Stage.UNDECIDED
+    assert f"de {promised} filas" in read_page(world, upload)
+
+    upload = answer(world, upload, together="years", do0="bands", do1="leave", do2="leave", do3="month")
+    assert set(read_stored(publish(world, upload))["parquet"]) == {
+        (band, sex, 2024) for band in ("20 a 29", "30 a 39", "40 a 49") for sex in "HM"
+    }
+
+
+def test_one_reason_keeps_the_combination_and_nothing_else(world: Any) -> None:
+    lines = PATIENTS.splitlines()
+    upload = check(world, "\n".join([f"{lines[0]},e", *(f"{one},{make_curp(n)}" for n, one in enumerate(lines[1:]))]))
+
+    refused = post(world, upload, "columnas/", together="keep").context["deciding"]
+    assert sorted(refused.errors) == ["because", "do4"]
+    assert answer(world, upload, together="keep", because="Lo aprobó el comité.", do4="drop").stage == Stage.READY
+
+
+def test_the_names_of_officials_take_one_decision_which_the_next_file_takes_over(world: Any) -> None:
+    upload = check(world, write_payroll())
+    assert list_open(upload) == ["Nombre(s)", "Primer apellido", "Segundo apellido"]
+
+    upload = answer(world, upload, names_officials="on")
+    assert (upload.stage, upload.decisions) == (Stage.READY, [{"do": "officials"}])
+    assert "personas servidoras públicas" in read_page(world, upload)
+    publish(world, upload)
+
+    assert check(world, write_payroll()).stage == Stage.READY
+    assert list_open(check(world, write_payroll(Nombre=a_name))) == ["Nombre"]
+
+
+def test_that_decision_frees_no_key_no_telephone_and_no_other_person(world: Any) -> None:
+    text = write_payroll(CURP=make_curp, Celular=a_telephone, Beneficiario=a_name)
+    upload = check(world, text.replace("\nMaría,", f"\n{make_curp(1)},", 1))
+
+    refused = post(world, upload, "columnas/", names_officials="on").context["deciding"]
+    assert sorted(refused.errors) == ["do0", "do5", "do6", "do7"]
+    decide = [{"do": "officials"}]
+    upload = check_here(actions.decide_upload(upload=upload, decisions=decide, actor=world.liaison, at=AT), AT)
+    assert list_open(upload) == ["Nombre(s)", "CURP", "Celular", "Beneficiario"]
+
+
+@pytest.mark.browser
+@pytest.mark.django_db(transaction=True)
+def test_a_liaison_chooses_one_way_for_the_whole_table(world: Any, visit: Visit) -> None:
+    upload = check(world, PATIENTS)
+    page = visit(upload.get_absolute_url(), cookies={name: one.value for name, one in world.client.cookies.items()})
+    assert (axe(page), overflow(page)) == ([], 0)
+
+    page.get_by_label("seguirían siendo únicas: 0 de 60").check()
+    page.click("text=Aplicar y revisar otra vez")
+    with page.expect_navigation():
+        check_here(upload, AT)
+
+    page.get_by_text("Publicar esta versión").first.wait_for()
