@@ -28,7 +28,7 @@ from tequio.contributions.vocab import (
 )
 from tequio.files.vocab import ACCEPT, CONSENT_FIELD
 from tequio.web.fields import FilesField, NumberField, SeveralFiles
-from tequio.web.forms import RefusableForm, TrappedForm
+from tequio.web.forms import PublicForm, RefusableForm, TrappedForm
 
 ANSWERED, WAITING, OVERDUE = "answered", "waiting", "overdue"
 
@@ -83,6 +83,8 @@ class ContributionForm(SpeakForm):
 class ErrorForm(SpeakForm):
     """Report an error on a page."""
 
+    UNSCREENED = ("text", "path")
+
     path = forms.CharField(
         label=_("On which page?"),
         required=False,
@@ -97,8 +99,10 @@ class ErrorForm(SpeakForm):
         self.fields["text"].help_text = _("Say what you saw and what you expected. Only the coordination reads it.")
 
 
-class EditForm(RefusableForm):
+class EditForm(PublicForm):
     """Other words for what one wrote; where its first line is a title, that stands apart."""
+
+    SHOWS_SAVED = True
 
     text = SpeakForm.base_fields["text"]
 
@@ -118,6 +122,8 @@ class EditForm(RefusableForm):
 
 class AnswerForm(RefusableForm):
     """Answer a point."""
+
+    SCREENED = ("text",)
 
     ruling = forms.ChoiceField(label=_("What is decided"), widget=forms.RadioSelect)
     text = forms.CharField(

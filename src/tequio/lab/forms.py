@@ -8,14 +8,15 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from tequio.lab.vocab import LONGEST_SUMMARY, Writer
-from tequio.web.forms import PublishableForm, RefusableForm
+from tequio.web.forms import PublicForm, PublishableForm, RefusableForm
 
 
-class WorkForm(PublishableForm):
+class WorkForm(PublishableForm, PublicForm):
     """A work by the fields of its kind, and how its author wants to be named."""
 
     def __init__(self, data: Any, *, item: Any) -> None:
         super().__init__(data, item=item)
+        self.is_official = item.WRITER is Writer.COORDINATION
         if item.WRITER is Writer.ANYBODY and "credit" not in self.KEPT:
             self.fields["credit"], self.initial["credit"] = self.build_field("credit"), item.credit
         self.order_fields([name for name in self.fields if name != "reason"])

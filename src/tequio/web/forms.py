@@ -18,6 +18,7 @@ from tequio.kit.canonical import hash_text
 from tequio.kit.days import write_day
 from tequio.kit.policy import Held, Refused
 from tequio.web.fields import DayInput, NumberField
+from tequio.web.screening import ScreeningForm
 from tequio.web.ways import Link
 
 F = TypeVar("F", bound=forms.Form)
@@ -79,11 +80,10 @@ def read_obstacle(request: HttpRequest, check: Callable[[], object]) -> str:
     return ""
 
 
-class RefusableForm(forms.Form):
+class RefusableForm(ScreeningForm):
     """A form that shows what an action refused, beside its field, or above them all if it has none here."""
 
     NEEDED: tuple[str, ...] = ()  # fields that are not required, but never say «(opcional)»: their help says when
-    error_title: Any = ""  # instead of saying that nothing was saved, where part of it was
 
     @property
     def arguments(self) -> dict[str, Any]:
@@ -116,7 +116,18 @@ class ValuesForm(RefusableForm):
         return {"values": self.cleaned_data}
 
 
-class TrappedForm(RefusableForm):
+class PublicForm(RefusableForm):
+    """A form for people without an office: every field of words is searched for personal data (`screening.py`)."""
+
+    UNSCREENED: tuple[str, ...] = ()  # what is never published or quoted: `<room>/tests/unscreened.csv` says why
+    is_official = False
+
+    def is_screened(self, name: str) -> bool:
+        """Tell whether a field is searched for personal data."""
+        return name not in self.UNSCREENED
+
+
+class TrappedForm(PublicForm):
     """A form that anybody may send. Whoever fills `website` is no person; `components/trapped.html` shows it."""
 
     website = forms.CharField(required=False, widget=forms.TextInput(attrs={"tabindex": "-1", "autocomplete": "off"}))
@@ -172,12 +183,14 @@ def add_blank_rows(data: QueryDict, prefix: str, *, more: int, most: int) -> Que
 
 def reason_field() -> forms.CharField:
     """Return the field that every change of something public adds to its form."""
-    return forms.CharField(
+    field = forms.CharField(
         label=_("Why?"),
         help_text=_("This is public: your reason is published beside the change."),
         widget=forms.Textarea(attrs={"rows": 3}),
         max_length=2000,
     )
+    field.is_screened = True  # type: ignore[attr-defined]
+    return field
 
 
 def notice_edited_words(form: F, edit: object) -> F:
@@ -237,6 +250,10 @@ class PublishableForm(RefusableForm):
             self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=item.revision)
         if item.is_public:
             self.fields["reason"] = reason_field()
+
+    def read_saved(self, name: str) -> Any:
+        """Return what a column holds already."""
+        return getattr(self.item, name, "") if self.item.pk else ""
 
     def build_field(self, name: str) -> forms.Field:
         """Return the field in which a column is filled in."""

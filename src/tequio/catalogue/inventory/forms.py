@@ -221,6 +221,8 @@ class AddressForm(RefusableForm):
 class OutcomeForm(RefusableForm):
     """What becomes of some wanted data."""
 
+    SCREENED = ("text",)
+
     NEEDED = ("promised_on", "dataset")
 
     outcome = forms.ChoiceField(label=_("What is decided"), choices=Outcome.choices, widget=forms.RadioSelect)

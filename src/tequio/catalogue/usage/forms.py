@@ -7,10 +7,10 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.usage.vocab import LONGEST_ADDRESS, Kind
 from tequio.catalogue.vocab import LONGEST_LINE
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import PublicForm
 
 
-class ReuseForm(RefusableForm):
+class ReuseForm(PublicForm):
     """Something that was made with a dataset."""
 
     title = forms.CharField(label=_("What it is called"), max_length=LONGEST_LINE)

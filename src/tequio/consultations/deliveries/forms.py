@@ -93,6 +93,8 @@ class FoliosForm(RefusableForm):
 class ConfirmForm(TrappedForm):
     """Whether it arrived."""
 
+    UNSCREENED = ("delivery",)
+
     delivery = forms.CharField(
         label=_("The code on your receipt"),
         help_text=_("Twelve letters and numbers, such as 7K2M-9QXD-4BTA."),

@@ -132,6 +132,8 @@ class MergeForm(RefusableForm):
 class ProposalAnswerForm(RefusableForm):
     """Answer a proposal."""
 
+    SCREENED = ("text",)
+
     ruling = forms.ChoiceField(
         label=_("What is decided"),
         choices=[(one.value, RULING_WORDS[Kind.PROPOSAL][one]) for one in RULINGS[Kind.PROPOSAL]],

@@ -15,7 +15,7 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.criteria import LONGEST_CRITERION, MOST_CRITERIA
 from tequio.people.models import Jurisdiction
 from tequio.web.fields import NumberField, list_box, read_criteria
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import PublicForm, RefusableForm
 
 
 class SeatsField(forms.ModelMultipleChoiceField):  # type: ignore[type-arg]
@@ -70,8 +70,10 @@ class GuardedForm(RefusableForm):
             raise forms.ValidationError(self.changed)
 
 
-class DossierForm(GuardedForm):
+class DossierForm(GuardedForm, PublicForm):
     """Say something to each criterion."""
+
+    SHOWS_SAVED = True
 
     def __init__(self, data: Any, *, committee: Committee, said: Mapping[str, str]) -> None:
         super().__init__(data, shown=committee.names)

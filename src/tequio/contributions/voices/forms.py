@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions.models import Contribution
 from tequio.contributions.vocab import LONGEST_NAME, LONGEST_SOURCE, LONGEST_TEXT, OPEN_KINDS, Channel, Kind, Passage
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import PublicForm, RefusableForm
 
 ALL = "all"
 
@@ -42,7 +42,7 @@ class EraseVoiceForm(RefusableForm):
         return [one for one in self.among if self.cleaned_data["which"] in (ALL, one.public_id)]
 
 
-class EnterForm(RefusableForm):
+class EnterForm(PublicForm):
     """Write down what somebody said elsewhere. `earlier` is the link that was handed over just before."""
 
     earlier = forms.CharField(required=False, widget=forms.HiddenInput)

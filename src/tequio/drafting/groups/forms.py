@@ -15,7 +15,7 @@ from tequio.drafting.margins import queries as margins
 from tequio.drafting.models import Document
 from tequio.kit import urn
 from tequio.web.fields import DayInput, NumberField
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import PublicForm, RefusableForm
 
 
 class GroupForm(RefusableForm):
@@ -67,8 +67,10 @@ class GroupForm(RefusableForm):
         return {name: said.get(name) for name in ("held_on", "notes", "gathering")} | {"participants": counted}
 
 
-class SaidForm(RefusableForm):
+class SaidForm(PublicForm):
     """One thing that somebody said in a group."""
+
+    UNSCREENED = ("quote",)
 
     anchor = forms.ChoiceField(label=_("About which paragraph?"), required=False)
     quote = forms.CharField(

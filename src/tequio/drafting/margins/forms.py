@@ -15,6 +15,8 @@ from tequio.web.forms import TrappedForm
 class CommentForm(TrappedForm):
     """A comment on a paragraph or on the whole. Whoever fills `website` is no person."""
 
+    UNSCREENED = ("quote",)
+
     quote = forms.CharField(
         label=_("The words that you comment on"),
         required=False,

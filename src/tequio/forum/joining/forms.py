@@ -75,6 +75,8 @@ class LetterLineForm(LineForm):
 class InterestForm(TrappedForm, LineForm):
     """What a group sends."""
 
+    UNSCREENED = ("message", "contact")
+
     message = forms.CharField(
         label=_("How you would like to take part"),
         help_text=_("This is never published."),

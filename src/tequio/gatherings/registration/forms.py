@@ -122,6 +122,8 @@ class DoorForm(WalkInForm):
 class CorrectionForm(WalkInForm):
     """What a registration says. Its profile is shown to nobody: it is only replaced."""
 
+    SCREENED, is_official = ("other_institution",), False
+
     email = forms.EmailField(label=_("Email"), max_length=254, widget=forms.EmailInput({"autocomplete": "off"}))
     needs = forms.CharField(
         label=_("Support that is needed"), max_length=LONGEST_NEEDS, widget=list_box(2), required=False
@@ -179,6 +181,8 @@ def _describe_briefly(person: Registration) -> str:
 
 class PersonForm(WalkInForm, TrappedForm):
     """What a visitor types to register. Whoever fills `website` is no person."""
+
+    UNSCREENED = ("name", "needs")
 
     name = forms.CharField(
         label=_("Your name"),

@@ -16,7 +16,7 @@ from tequio.lab.programme.models import Team
 from tequio.lab.programme.vocab import LONGEST_LINK, LONGEST_NAME, LONGEST_NOTE
 from tequio.lab.vocab import LONGEST_LINE, LONGEST_SUMMARY
 from tequio.web.fields import DayInput, NumberField
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import PublicForm, RefusableForm
 from tequio.web.ways import Link
 
 
@@ -98,8 +98,10 @@ class LinkForm(RefusableForm):
     )
 
 
-class MemberForm(RefusableForm):
+class MemberForm(PublicForm):
     """What somebody tells a team."""
+
+    UNSCREENED = ("note",)
 
     name = forms.CharField(label=_("Your name or nickname"), max_length=LONGEST_NAME)
     presence = forms.ChoiceField(label=_("Way of taking part"), choices=Presence.choices, widget=forms.RadioSelect)

@@ -24,7 +24,7 @@ from tequio.people.vocab import (
     Slip,
 )
 from tequio.web.fields import list_box
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import PublicForm, RefusableForm
 
 _ALL = ("", _("All"))
 _YES_NO = [_ALL, ("yes", _("Yes")), ("no", _("No"))]
@@ -136,8 +136,10 @@ class AllyPublicationForm(RefusableForm):
     is_public = forms.BooleanField(widget=forms.HiddenInput, required=False)
 
 
-class OrganisationForm(RefusableForm):
+class OrganisationForm(PublicForm):
     """What an organisation says of itself."""
+
+    SHOWS_SAVED = True
 
     name = forms.CharField(label=_("Name of the organisation"), max_length=ORGANISATION_LIMITS["name"])
     scope = forms.ChoiceField(label=_("Scope"), choices=Scope.choices, widget=forms.RadioSelect)

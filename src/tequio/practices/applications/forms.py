@@ -19,7 +19,7 @@ from tequio.practices.checks import state_requirements
 from tequio.practices.forms import ask_day, ask_several, ask_text
 from tequio.practices.models import Call
 from tequio.practices.vocab import LIMITED, LONGEST_LINE, Component, Maturity
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import PublicForm, RefusableForm
 
 ANOTHER = "otra"
 _NONE = ("", _("Choose one…"))
@@ -30,8 +30,10 @@ _HEADINGS = {
 }
 
 
-class ApplicationForm(RefusableForm):
+class ApplicationForm(PublicForm):
     """An application. It is saved however little or much it says: its checklist decides whether it can be sent."""
+
+    UNSCREENED, SHOWS_SAVED = ("contact",), True
 
     title = forms.CharField(label=_("Name of the practice"), max_length=LONGEST_LINE)
     applicant = forms.CharField(label=_("Organisation, institution or person that applies"), max_length=LONGEST_LINE)
@@ -130,7 +132,7 @@ class ApplicationForm(RefusableForm):
         return {"values": said} | ({"revision": said["revision"]} if "revision" in said else {})
 
 
-class AttachmentForm(RefusableForm):
+class AttachmentForm(PublicForm):
     """A piece of evidence."""
 
     kind = forms.ChoiceField(label=_("What kind of evidence it is"), choices=[_NONE, *AttachmentKind.choices])

@@ -161,6 +161,8 @@ class EnglishForm(RevisedForm):
 class AskingForm(TrappedForm):
     """A message to whoever carried out a practice."""
 
+    UNSCREENED = ("text",)
+
     sender = forms.EmailField(
         label=_("Your email"), max_length=254, widget=forms.EmailInput(attrs={"autocomplete": "email"})
     )

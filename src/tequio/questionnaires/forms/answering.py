@@ -17,18 +17,20 @@ from tequio.questionnaires.forms.showing import Asked, Block, Guide, write_hints
 from tequio.questionnaires.languages import Said, Speaker
 from tequio.questionnaires.models import Answer, Question, Response, Section
 from tequio.questionnaires.vocab import NUMBERS, TEXTS, WITH_OPTIONS, Kind, fill_placeholders
-from tequio.web.forms import RefusableForm
+from tequio.web.forms import PublicForm
 
 _DAY = forms.TextInput(attrs={"placeholder": "dd/mm/aaaa", "inputmode": "numeric"})
 _MONTH = forms.TextInput(attrs={"placeholder": "mm/aaaa", "inputmode": "numeric"})
 
 
-class AnswerForm(RefusableForm):
+class AnswerForm(PublicForm):
     """What somebody answers. What is right can be kept while the rest is mended.
 
     A question that a condition hides is kept like any other, so that its answer comes back; it is never an error.
     With `only`, the form has just the questions of those codes, and the others count as they were kept.
     """
+
+    SHOWS_SAVED = True
 
     def __init__(
         self,
@@ -54,6 +56,7 @@ class AnswerForm(RefusableForm):
         self.bindings = bindings if bindings is not None else (response.bindings if response else {})
         wanted = language or (response.language if response else "")
         self.speaker = languages.speaker_of(self.sections[0].version, wanted) if self.sections else Speaker()
+        self.is_official = not response.is_personal if response else self.is_whole
         self.wrong: set[str] = set()
         # The codes of the questions that apply, once the form was judged.
         self.shown: set[str] = set()
@@ -86,6 +89,15 @@ class AnswerForm(RefusableForm):
             if question.code in self.shown and (reason := reasons.get(question.code, lack)):
                 self.add_error(question.code, reason)
         return self.cleaned_data
+
+    def is_screened(self, name: str) -> bool:
+        """Search the answers in words, and not what is asked about whoever answers."""
+        worded = (one for one in self.questions if one.kind in TEXTS or one.has_other)
+        return any(name in (one.code, f"{one.code}-other") for one in worded)
+
+    def is_asked(self, name: str) -> bool:
+        """Tell whether no condition hides the question of a field."""
+        return name.removesuffix("-other") in self.shown
 
     def valid_answers(self) -> dict[str, checks.Given]:
         """Return what was typed, without what is wrong."""

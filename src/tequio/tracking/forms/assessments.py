@@ -19,6 +19,8 @@ DIFFERENT, ALONE = "different", "alone"
 class AssessmentForm(RefusableForm):
     """A step of the Partnership's scale, with its reasons."""
 
+    SCREENED = ("explanation", "references")
+
     completion = forms.ChoiceField(label=_("How far it got"), choices=Completion.choices, widget=forms.RadioSelect)
     explanation = forms.CharField(
         label=_("Why"), help_text=_("What was done and what is missing. It is public."), max_length=8000,
@@ -54,6 +56,8 @@ class AssessmentForm(RefusableForm):
 
 class AnswerForm(RefusableForm):
     """The reply of the assessed side."""
+
+    SCREENED = ("words",)
 
     words = forms.CharField(
         label=_("Reply"), help_text=_("One for each assessment. It is public and stays beside it."), max_length=8000,

@@ -136,8 +136,10 @@ class CreditForm(forms.Form):
         return {name: str(self[name].data or self.initial[name]) for name in self.fields}
 
 
-class RowForm(forms.Form):
+class RowForm(RefusableForm):
     """How one milestone stands. What is left as it was is not reported."""
+
+    SCREENED = ("note",)
 
     status = forms.ChoiceField(label=_("How it stands"), required=False)
     happened_on = forms.DateField(
