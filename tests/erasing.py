@@ -8,6 +8,8 @@ from typing import Any
 from django.db import transaction
 
 from tequio.kit.personal import PersonalData, list_personal_data
+from tequio.people.rights.exports import read_sheets
+from tequio.people.rights.queries import Item
 
 
 def find_kind(code: str) -> PersonalData:
@@ -26,7 +28,7 @@ def find_items(code: str, address: str) -> list[Any]:
 def erase_items(code: str, address: str, at: datetime) -> list[str]:
     """Erase those items, each twice, as after a restore; return what they were called. None is found afterwards."""
     kind, rows, again = find_kind(code), find_items(code, address), find_items(code, address)
-    names = [str(kind.describe(row)) for row in rows]
+    names = [sheet.title for sheet in read_sheets([Item(kind, str(row.pk)) for row in rows])]
     assert kind.erase is not None
     with transaction.atomic():
         for row in (*rows, *again):

@@ -65,8 +65,6 @@ def list_routes(resolver, prefix=""):
 
 @pytest.mark.parametrize("app", APPS)
 def test_every_column_says_whether_it_holds_personal_data(app):
-    if not (SOURCE / app / "tests" / "impersonal.csv").exists():
-        pytest.skip("not declared yet")
     columns = set().union(*map(list_open_columns, apps.get_app_config(app).get_models()))
 
     silent = sorted(columns - list_registered() - set(list_impersonal()))
@@ -105,7 +103,7 @@ def test_a_column_of_mail_is_never_impersonal_and_always_leads_to_its_rows():
         (model, one.name)
         for model in apps.get_models()
         for one in model._meta.local_concrete_fields
-        if isinstance(one, models.EmailField) and (SOURCE / model._meta.app_label / "personal.py").exists()
+        if isinstance(one, models.EmailField)
     }
 
     assert mails - found == set()
@@ -130,5 +128,7 @@ def test_every_lookup_of_the_register_can_be_asked():
     for kind in list_personal_data():
         for table in kind.tables:
             table.model._base_manager.values_list(*table.addresses, *filter(None, [table.parent]))
-        if kind.place:
-            kind.tables[0].model._base_manager.values_list(f"{kind.place}__slug")
+        if kind.is_findable:
+            kind.tables[0].model._base_manager.values_list(
+                kind.title or "pk", f"{kind.place}__slug" if kind.place else "pk"
+            )

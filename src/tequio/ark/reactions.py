@@ -9,6 +9,7 @@ from tequio.catalogue.erasure.events import ErasureRepeated
 from tequio.catalogue.events.versions import VersionErased
 from tequio.contributions.events import ContributionErased, CopiesErased
 from tequio.kit.heard import Heard, Reactions
+from tequio.people.rights.events import PersonErased, PersonErasedAgain
 from tequio.record.events import EntryErased
 
 
@@ -26,4 +27,5 @@ def forget_arks(heard: Heard) -> None:
 REACTIONS: Reactions = {
     ArkStaged: [queue_ark],
     **{one: [forget_arks] for one in (ContributionErased, CopiesErased, EntryErased, ErasureRepeated, VersionErased)},
+    **{one: [forget_arks] for one in (PersonErased, PersonErasedAgain)},
 }

@@ -63,7 +63,7 @@ TAKING_BACK = ("eras", "withdr", "hidden", "removed", "forgotten", "revoked", "t
 # …unless what it takes was never shown to everybody.
 NEVER_SHOWN = frozenset({
     "catalogue.token-revoked", "consultations.supporters-forgotten", "contributions.address-forgotten",
-    "contributions.error-erased", "people.registration-erased",
+    "contributions.error-erased", "people.person-erased", "people.registration-erased",
     "contributions.workbook-forgotten", "gatherings.names-erased", "notices.readers-forgotten",
     "outreach.messages-erased", "people.held-words-erased", "people.invitation-withdrawn",
     "people.second-steps-removed", "people.unlisted-removed", "training.invitees-erased",

@@ -54,7 +54,7 @@ REGISTER = (
         ),
         part="consultations",
         routes=("consultations:write_own_dossier", "consultations:write_dossier"),
-        describe=lambda dossier: dossier.proposal.label,
+        title="proposal__consultation__title",
         place="proposal__consultation__jurisdiction",
         erase=lambda dossier, at: selection.erase_dossier(proposal=dossier.proposal, actor=SYSTEM, at=at),
     ),

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
-from django.utils.text import Truncator, format_lazy
+from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.contributions import actions, queries
@@ -83,7 +83,7 @@ REGISTER = (
             "drafting:join_group",
             "drafting:note_group",
         ),
-        describe=lambda one: Truncator(one.text).chars(80) or one.get_kind_display(),
+        title="text",
         place="thread__jurisdiction",
         erase=_erase_contribution,
     ),
@@ -102,7 +102,7 @@ REGISTER = (
             Table(Fingerprint, internal=("digest",)),
         ),
         routes=("contributions:bring_contributions",),
-        describe=lambda row: Truncator(row.cells.get("text", "")).chars(80),
+        title="cells__text",
         place="workbook__thread__jurisdiction",
         erase=lambda row, at: workbooks.erase_row(row=row, actor=SYSTEM, at=at),
     ),

@@ -22,7 +22,7 @@ REGISTER = (
         tables=(Table(Recipient, {"email": _("Email")}, addresses=("email",)),),
         part="diagnostics",
         routes=("diagnostics:add_recipients", "diagnostics:change_recipient"),
-        describe=lambda one: f"{one.area.diagnosis.title}: {one.name}",
+        title="area__diagnosis__title",
         place="area__diagnosis__jurisdiction",
         erase=lambda one, at: actions.forget_recipient_address(recipient=one, actor=SYSTEM, at=at),
     ),

@@ -41,7 +41,7 @@ REGISTER = (
             Table(Instrument, internal=("pdf", "signed", "draft_scan", "corrections")),
         ),
         routes=("formalities:sign", "formalities:sign_key", "formalities:sign_elsewhere"),
-        describe=lambda one: one.instrument.title,
+        title="instrument__title",
         place="instrument__jurisdiction",
     ),
     PersonalData(

@@ -83,7 +83,7 @@ REGISTER = (
         ),
         part="gatherings",
         routes=("gatherings:register", "gatherings:register_invited", "gatherings:correct_own", "gatherings:walk_in"),
-        describe=lambda person: person.seating.gathering.title,
+        title="seating__gathering__title",
         place="seating__gathering__jurisdiction",
         erase=_erase_registration,
         correctable=("name",),

@@ -16,7 +16,8 @@ from dataclasses import dataclass
 from datetime import datetime, timedelta
 from typing import Any, ParamSpec, TypeVar
 
-from django.db.models import Q
+from django.db.models import Q, TextField
+from django.db.models.functions import Cast
 from django_tasks.base import Task, TaskResultStatus
 
 from tequio.jobs.models import SuspendedAddress
@@ -170,13 +171,20 @@ def queue_letter(letter: Letter, *, is_asked: bool = False, until: datetime | No
     )
 
 
+def forget_address(address: str) -> None:
+    """Forget every mail to an address, and every finished job that names it."""
+    forget_mails(to=address, is_about=lambda _text: True)
+    finished = Row.objects.filter(status__in=(TaskResultStatus.SUCCESSFUL, TaskResultStatus.FAILED))
+    finished.alias(text=Cast("args_kwargs", TextField())).filter(text__icontains=address).delete()
+
+
 def forget_mails(*, to: str, is_about: Callable[[str], bool]) -> int:
     """Forget mails to somebody whose data is erased: those that are done, and those that wait and are about it.
 
     Return how many. A mail that is leaving at this moment is forgotten once it has left.
     """
     SuspendedAddress.objects.filter(pk=hash_address(to)).delete()
-    mails = Row.objects.filter(task_path=send_mail.module_path, args_kwargs__kwargs__to=to)
+    mails = Row.objects.filter(task_path=send_mail.module_path, args_kwargs__kwargs__to__iexact=to)
     gone = [
         row.pk
         for row in mails.exclude(status=TaskResultStatus.RUNNING)

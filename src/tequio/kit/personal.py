@@ -23,7 +23,7 @@ class Table:
     `columns` are shown and handed to her, each under its label; a file's column hands over the file. `internal` ones
     are never handed over: copies for searching, keys, secrets. `addresses` are the lookups, such as `author__email`,
     whose text holds her mail address. A table that belongs to the first of its kind names its foreign key as `parent`.
-    With neither, its rows cannot be found from an address.
+    With neither, its rows cannot be found from an address. `where` keeps the rows of a table that holds several kinds.
     """
 
     model: type[Model]
@@ -31,6 +31,7 @@ class Table:
     internal: Sequence[str] = ()
     addresses: Sequence[str] = ()
     parent: str = ""
+    where: Mapping[str, Any] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -41,7 +42,7 @@ class PersonalData:
     reads of it, and `stays` what an erasure leaves, and why. `part` is the part of the site (`kit/part.py`) without
     which none is collected, and `routes` are the pages whose forms collect it. `folders` are those of the data folder.
 
-    `describe` names an item, and `place` is the lookup of its jurisdiction. `erase(row, at)` erases one as the site
+    `title` is the lookup that names an item, `place` that of its jurisdiction. `erase(row, at)` erases one as the site
     itself, through its app's actions, so that its address no longer finds it; it raises Refused where the office must
     decide. Without it, the whole item stays. She may change the `correctable` columns herself: they are saved as they
     are, or by `correct(row, values, at)` where more follows from them.
@@ -60,7 +61,7 @@ class PersonalData:
     is_sensitive: bool = False
     part: str = ""
     routes: Sequence[str] = ()
-    describe: Callable[[Any], Any] = str
+    title: str = ""
     place: str = ""
     erase: Callable[[Any, datetime], object] | None = None
     correctable: Sequence[str] = ()

@@ -49,7 +49,6 @@ REGISTER = (
             ),
         ),
         routes=("notices:follow",),
-        describe=lambda reader: reader.email,
         erase=_erase_reader,
     ),
     PersonalData(
@@ -67,7 +66,6 @@ REGISTER = (
                 addresses=("user__email",),
             ),
         ),
-        describe=lambda row: row.user.email,
         erase=lambda row, at: actions.forget_reminding(user=row.user, actor=SYSTEM, at=at),
     ),
     PersonalData(
@@ -80,7 +78,7 @@ REGISTER = (
         tables=(
             Table(CalendarKey, {"made_at": _("Date")}, internal=("user", "token_hash"), addresses=("user__email",)),
         ),
-        describe=lambda key: str(key.office),
+        title="office__title",
         place="office__institution__jurisdiction",
         erase=lambda key, at: actions.forget_calendar(key=key, actor=SYSTEM, at=at),
     ),

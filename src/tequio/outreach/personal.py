@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import datetime
 
 from django.db.models import Q
-from django.utils.text import Truncator, format_lazy
+from django.utils.text import format_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.actor import SYSTEM
@@ -50,7 +50,7 @@ REGISTER = (
         ),
         part=PART,
         routes=("outreach:inbox_paste", "outreach:inbox_bring"),
-        describe=lambda message: Truncator(message.text).chars(80),
+        title="text",
         place="jurisdiction",
         erase=_erase_message,
     ),

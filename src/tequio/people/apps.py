@@ -15,6 +15,7 @@ class PeopleConfig(AppConfig):
         super().import_models()
         import_module(f"{self.name}.electoral.models")
         import_module(f"{self.name}.privacy.models")
+        import_module(f"{self.name}.rights.models")
         import_module(f"{self.name}.terms.models")
 
     def ready(self) -> None:

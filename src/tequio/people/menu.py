@@ -14,7 +14,11 @@ from tequio.web.navigation import MenuEntry, Section, Task, has_rows
 SECTIONS = (
     Section.of_list(MenuEntry.GOVERNANCE, lists.INSTITUTIONS, below=(lists.OBLIGED, lists.ALLIES), rank=4),
     Section.of_list(
-        MenuEntry.GOVERNANCE, lists.DIRECTORY, routes=("puestos", "contactos", "personas"), rank=4, tasks=()
+        MenuEntry.GOVERNANCE,
+        lists.DIRECTORY,
+        routes=("puestos", "contactos", "personas", "solicitudes-arco"),
+        rank=4,
+        tasks=(),
     ),
     Section.of_list(MenuEntry.GOVERNANCE, LINES),
     Section(
@@ -59,6 +63,12 @@ TASKS = (
         policies.can_change_jurisdiction,
     ),
     Task(MenuEntry.ADMINISTRATION, _("Publish the privacy notice"), "people:write_privacy_notice", can_publish_notice),
+    Task(
+        MenuEntry.ADMINISTRATION,
+        _("Answer requests about personal data"),
+        "people:rights_requests",
+        policies.can_change_jurisdiction,
+    ),
     Task(MenuEntry.ADMINISTRATION, _("Change the logo and the look"), "people:image", policies.can_change_jurisdiction),
     Task(
         MenuEntry.ADMINISTRATION,

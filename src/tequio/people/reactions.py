@@ -10,6 +10,7 @@ from tequio.kit.urn import parse
 from tequio.people import actions, events, policies, queries
 from tequio.people.electoral import reactions as electoral
 from tequio.people.models import Invitation, Organisation, Relay, Tenure
+from tequio.people.rights import reactions as rights
 from tequio.web.letters import write_letter
 
 
@@ -114,6 +115,7 @@ def _find_relay(heard: Heard) -> Relay | None:
 
 REACTIONS: Reactions = {
     **electoral.REACTIONS,
+    **rights.REACTIONS,
     events.InvitationMade: [send_invitation],
     events.InvitationResent: [send_invitation],
     events.OfficeEnded: [tell_office_ended],

@@ -1,4 +1,4 @@
-"""Secrets of second steps, sealed in the database with a key that is made from the site's secret key.
+"""Secrets of second steps and of links, sealed with keys that are made from the site's secret key.
 
 What an old secret key sealed opens as long as that key is among SECRET_KEY_FALLBACKS; `renew` seals it anew.
 """
@@ -6,6 +6,7 @@ What an old secret key sealed opens as long as that key is among SECRET_KEY_FALL
 from __future__ import annotations
 
 import base64
+from datetime import datetime, timedelta
 from typing import Any
 
 from cryptography.fernet import Fernet, InvalidToken, MultiFernet
@@ -18,6 +19,7 @@ from tequio.kit.policy import Denied
 from tequio.people.vocab import Seal
 
 _SEALED = "sealed:"  # what was kept before secrets were sealed has no such beginning
+_LINKS = b"tequio link v1"
 
 _LOST = _(
     "Your two-step verification cannot be checked, because this site lost the key that it needs. It is not your "
@@ -41,6 +43,21 @@ def unseal(text: str) -> str:
         return MultiFernet(_make_ciphers()).decrypt(text.removeprefix(_SEALED).encode()).decode()
     except InvalidToken:
         raise Denied(_LOST % {"contact": settings.CONTACT_EMAIL}) from None
+
+
+def seal_link(text: str, at: datetime) -> str:
+    """Seal a text as the secret of a link."""
+    return _make_ciphers(_LINKS)[0].encrypt_at_time(text.encode(), int(at.timestamp())).decode().rstrip("=")
+
+
+def open_link(token: str, at: datetime, lasts: timedelta) -> str:
+    """Return what the secret of a link holds; nothing if it is not ours, or is over."""
+    padded = (token + "=" * (-len(token) % 4)).encode()
+    try:
+        ciphers = MultiFernet(_make_ciphers(_LINKS))
+        return ciphers.decrypt_at_time(padded, int(lasts.total_seconds()), int(at.timestamp())).decode()
+    except InvalidToken:
+        return ""
 
 
 def find_seal(data: dict[str, Any]) -> Seal:
@@ -76,10 +93,10 @@ def _opens(key: Fernet, sealed: bytes) -> bool:
     return True
 
 
-def _make_ciphers() -> list[Fernet]:
+def _make_ciphers(purpose: bytes = b"tequio second step v1") -> list[Fernet]:
     keys = [settings.SECRET_KEY, *settings.SECRET_KEY_FALLBACKS]
-    return [Fernet(base64.urlsafe_b64encode(_derive_key(str(key)))) for key in keys]
+    return [Fernet(base64.urlsafe_b64encode(_derive_key(str(key), purpose))) for key in keys]
 
 
-def _derive_key(key: str) -> bytes:
-    return HKDF(SHA256(), 32, salt=None, info=b"tequio second step v1").derive(key.encode())
+def _derive_key(key: str, purpose: bytes) -> bytes:
+    return HKDF(SHA256(), 32, salt=None, info=purpose).derive(key.encode())

@@ -25,6 +25,7 @@ from tequio.people.models import Ally, Jurisdiction, place_at_hand
 from tequio.people.oversight import slots as oversight
 from tequio.people.privacy import slots as privacy
 from tequio.people.queries.findable import findable_directory
+from tequio.people.rights import slots as rights
 from tequio.people.terms import slots as terms
 from tequio.people.vocab import DEFAULT_ROLES
 from tequio.record import queries as record
@@ -98,6 +99,7 @@ def fill() -> None:
     electoral.fill()
     oversight.fill()
     privacy.fill()
+    rights.fill()
     terms.fill()
 
 

@@ -10,6 +10,7 @@ from tequio.people.electoral import urls as electoral
 from tequio.people.lists import LISTS
 from tequio.people.oversight import urls as oversight
 from tequio.people.privacy import urls as privacy
+from tequio.people.rights import urls as rights
 from tequio.people.terms import urls as terms
 from tequio.people.views import (
     access,
@@ -51,15 +52,14 @@ urlpatterns: list[URLPattern] = [
     *electoral.urlpatterns,
     *oversight.urlpatterns,
     *privacy.urlpatterns,
+    *rights.urlpatterns,
     *terms.urlpatterns,
     *(address for one in LISTS for address in addresses_of(one)),
     path("instalar/", install.install, name="install"),
     path("mi-cuenta/", account.account, name="account"),
     path("mi-cuenta/actuar/", account.choose_office, name="choose-office"),
-    path("mi-cuenta/mis-datos.json", account.export_account, name="export-account"),
     path("mi-cuenta/correo/probar/", account.try_mail, name="try_mail"),
     path("mi-cuenta/identidad/soltar/", account.release_identity, name="release-identity"),
-    path("mi-cuenta/borrar/", account.delete_account, name="delete-account"),
     path("registro/<uuid:event_id>/borrar/", erasures.erase_entry, name="erase-entry"),
     path("invitacion/<str:token>/", people.invitation, name="invitation"),
     path(f"{_PLACE}/personas/", people.people, name="people"),

@@ -12,6 +12,7 @@ from tequio.kit.heard import Heard, Reactions
 from tequio.observatory.history.events import HistorySourceChanged
 from tequio.observatory.sites.events import ReadingChosen, SiteChanged
 from tequio.people.events import PartsChosen
+from tequio.people.rights.events import PersonErased, PersonErasedAgain
 from tequio.portal import dataset, index, tally
 from tequio.record.events import EntryErased
 
@@ -33,6 +34,15 @@ def forget_words(heard: Heard) -> None:
     dataset.discard_download()
     said = heard.data.get("contribution")
     index.refresh_subject(heard.subject, contributions=[said] if said else None)
+    index.forget_for_good()
+    clear_journal()
+
+
+def forget_person(heard: Heard) -> None:
+    """Leave no word of what several apps erased at once; after a restore, no fact of theirs says what it was."""
+    if heard.type == PersonErasedAgain.name:
+        index.refresh()
+    dataset.discard_download()
     index.forget_for_good()
     clear_journal()
 
@@ -73,6 +83,8 @@ REACTIONS: Reactions = {
     CopiesErased: [forget_words],  # also after a restore, when no fact is stated again
     EntryErased: [forget_words],
     ErasureRepeated: [forget_words],
+    PersonErased: [forget_person],
+    PersonErasedAgain: [forget_person],
     VersionErased: [forget_words],
     Fact: [refresh_tally, refresh_index],
     HistorySourceChanged: [refresh_observed],

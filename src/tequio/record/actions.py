@@ -2,11 +2,15 @@
 
 from __future__ import annotations
 
+import json
+import re
 from collections.abc import Iterable, Mapping
 from datetime import datetime
 from uuid import UUID
 
 from django.db import connection, transaction
+from django.db.models import TextField
+from django.db.models.functions import Cast
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import ids
@@ -136,6 +140,16 @@ def forget_traces(*, subject: str) -> int:
     """Delete the private traces about a thing that is itself erased: they may hold its hash. Return how many."""
     count, _by_model = Trail.objects.filter(subject=subject).delete()
     return count
+
+
+@transaction.atomic
+def mask_trail(address: str) -> None:
+    """Take a mail address out of the private traces; who did what, and when, stays."""
+    pattern = re.compile(rf"(?:(?<=\\n)|(?<![\w.+-])){re.escape(address)}(?![\w-]|\.\w)", re.IGNORECASE)
+    for column in ("data", "before", "after"):
+        holding = Trail.objects.alias(text=Cast(column, TextField())).filter(text__icontains=address)
+        for pk, value in holding.values_list("pk", column):
+            Trail.objects.filter(pk=pk).update(**{column: json.loads(pattern.sub("…", json.dumps(value)))})
 
 
 @transaction.atomic

@@ -17,7 +17,7 @@ from tequio.record import queries
 from tequio.record.actions import erase_withheld
 from tequio.record.models import Checkpoint, Entry, Log, SubjectHead
 from tequio.record.publisher import Diverged
-from tequio.record.queries.beside import returned
+from tequio.record.queries.beside import rebuilt, returned
 from tequio.record.sequencer import range_of, take_turn
 from tequio.tlog import merkle
 from tequio.tlog.tiles import Reader, Source
@@ -57,6 +57,7 @@ def rebuild(*, at: datetime) -> Rebuilt:
         first = difference(log, queries.store_of(log), stated.size)  # only a size that was published has its files
         raise Diverged(_describe_difference(first if first and first.index < log.size else None))
     came = known = 0
+    newest = Entry.objects.order_by("-pk").values_list("pk", flat=True).first() or 0
     for place, entry in enumerate(reader.entries(log.size), start=log.base + log.size):
         head.push(merkle.leaf_hash(entry))
         if _put_back(entry, place):
@@ -73,6 +74,7 @@ def rebuild(*, at: datetime) -> Rebuilt:
             "ends": log.base + stated.size, "root": stated.root, "note": str(note), "signed_at": at, "published_at": at,
         },
     )  # fmt: skip
+    rebuilt.ask(Entry.objects.filter(pk__gt=newest), at)
     return Rebuilt(came, known)
 
 

@@ -52,6 +52,5 @@ REGISTER = (
             _describe_acts(AssessmentReply, {"text": _("Text")}),
             _describe_acts(Evaluator, {"comment": _("Comment")}),
         ),
-        describe=lambda one: one.email,
     ),
 )

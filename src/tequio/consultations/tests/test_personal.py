@@ -22,7 +22,7 @@ def test_her_dossier_and_her_proposal_go_and_no_other(world: Any, at: datetime) 
     for proposal, token in (hers, other):
         document(proposal, token, at)
 
-    assert erase_items("dossiers", address, at) == [hers[0].label]
+    assert erase_items("dossiers", address, at) == ["¿Qué necesita tu colonia?"]
     assert len(erase_items("contributions", address, at)) == 1
 
     assert Dossier.objects.get().proposal == other[0]

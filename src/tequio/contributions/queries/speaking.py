@@ -5,7 +5,7 @@ from __future__ import annotations
 import statistics
 from collections.abc import Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, timedelta
+from datetime import UTC, date, datetime
 from typing import Any
 from uuid import UUID
 
@@ -61,7 +61,6 @@ MODERATED = (
     EntryErased.name,
 )
 _Asked = tuple[datetime, datetime | None, date | None]  # when it was asked and answered, and the last day in time
-_LONGEST_WAIT = 400  # days: where no day is a working day, a deadline still ends
 
 
 @dataclass(frozen=True)
@@ -124,13 +123,7 @@ def rules_in(places: Iterable[Jurisdiction]) -> dict[int, Rules]:
 
 def answer_deadline(jurisdiction: Jurisdiction, day: date, working_days: int) -> date:
     """Return the last day in time of an answer: so many working days of the place after a day."""
-    last, left = day, working_days
-    for _turn in range(_LONGEST_WAIT):
-        if not left:
-            break
-        last += timedelta(days=1)
-        left -= jurisdiction.is_working_day(last)
-    return last
+    return jurisdiction.add_working_days(day, working_days)
 
 
 def find_thing(name: str) -> Resolved | None:

@@ -16,6 +16,6 @@ pytestmark = pytest.mark.postgres
 def test_the_address_goes_and_the_institution_is_still_asked(world: Any, at: datetime) -> None:
     area = worlds.asking(world, at, pasted="Archivo, zenaida@example.org\nAgua, agua@example.org")
 
-    assert erase_items("diagnosis-addresses", "zenaida@example.org", at) == [f"{area.diagnosis.title}: Archivo"]
+    assert erase_items("diagnosis-addresses", "zenaida@example.org", at) == [area.diagnosis.title]
 
     assert list(area.recipients.values_list("name", "email"))[:2] == [("Archivo", ""), ("Agua", "agua@example.org")]

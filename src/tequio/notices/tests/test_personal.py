@@ -24,7 +24,7 @@ def test_a_reader_goes_with_the_traces_of_what_she_followed(world: Any, at: date
     by_account = actions.follow(actor=world.liaison, **asked).reader
 
     for email in ("vecina@example.org", world.liaison.user.email):
-        assert erase_items("subscriptions", email, at) == [email]
+        assert len(erase_items("subscriptions", email, at)) == 1
 
     assert Reader.objects.get().address == "otro@example.org"
     assert "vecina@" not in dump_database()

@@ -95,7 +95,7 @@ def export_leaders(*, jurisdiction: Jurisdiction, purpose: str, actor: Actor, at
 @transaction.atomic
 def erase_leader(*, leader: Leader, actor: Actor, at: datetime) -> None:
     """Erase all that was kept of somebody who withdrew their consent."""
-    require(policies.can_open_leaders(actor, leader.jurisdiction))
+    require(policies.can_sweep_directories(actor) or policies.can_open_leaders(actor, leader.jurisdiction))
     trace = LeaderErased(**_event_fields(leader), is_withdrawn=True)
     leader.delete()
     audit(trace, actor=actor, at=at)

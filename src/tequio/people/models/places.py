@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from contextvars import ContextVar
-from datetime import date, datetime
+from datetime import date, datetime, timedelta
 from typing import Any
 
 from django.core.validators import RegexValidator
@@ -16,6 +16,8 @@ from tequio.kit.part import note_unused
 from tequio.kit.term import Term
 from tequio.people.vocab import GUARANTOR, INTRODUCTION_LENGTH, Level, Sector
 from tequio.record import queries as record
+
+_LONGEST_WAIT = 400  # days: where no day is a working day, a deadline still ends
 
 
 class Jurisdiction(models.Model):
@@ -85,6 +87,15 @@ class Jurisdiction(models.Model):
     def is_working_day(self, day: date) -> bool:
         """Tell whether deadlines counted in working days advance on a day."""
         return day.isoweekday() in self.working_days and day.isoformat() not in self.holidays
+
+    def add_working_days(self, day: date, count: int) -> date:
+        """Return the last of so many working days after a day."""
+        for _turn in range(_LONGEST_WAIT):
+            if not count:
+                break
+            day += timedelta(days=1)
+            count -= self.is_working_day(day)
+        return day
 
     def find_term_setter(self, term: Term) -> Jurisdiction:
         """Return whose day of a term holds here: a municipality that stated none reads that of its state."""

@@ -9,6 +9,8 @@ from tequio.people import actions
 from tequio.people.electoral.actions import hold_item
 from tequio.people.models import Contact, Tenure
 from tequio.people.privacy.actions import publish_notice
+from tequio.people.rights.actions import note_request
+from tequio.people.rights.queries import write_token
 from tequio.people.terms.actions import set_term_day
 from tequio.people.tests import worlds, worlds_electoral, worlds_oversight
 
@@ -42,6 +44,14 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     _add_oversight(world, at)
     stated = {"controller": "Contraloría", "address": "Calle 1", "unit_address": "Calle 2", "legal_basis": "Ley local"}
     publish_notice(jurisdiction=world.jurisdiction, **stated, actor=world.coordination, at=at)
+    _add_rights(world, at)
+
+
+def _add_rights(world: SimpleNamespace, at: datetime) -> None:
+    """Add the link to a leader's data, and a request that the office noted."""
+    world.data_token, world.own_item = write_token("lider@c.example", at), f"leader.{world.leader.pk}"
+    said = {"right": "access", "email": "lider@c.example", "text": "Mi expediente.", "received_on": at.date()}
+    world.rights_request = note_request(jurisdiction=world.jurisdiction, **said, actor=world.coordination, at=at)
 
 
 def _add_oversight(world: SimpleNamespace, at: datetime) -> None:
@@ -112,7 +122,7 @@ def _add_leader(world: SimpleNamespace, at: datetime) -> None:
         neighbourhood="Centro",
         name="Persona de prueba",
         channel="visit",
-        value="La plaza",
+        value="La plaza, o lider@c.example",
         purpose="Invitarla a la consulta",
         consent_text="Acepto.",
         consent_on=at.date() - timedelta(days=1),

@@ -2,12 +2,10 @@
 
 from __future__ import annotations
 
-import json
 from functools import partial
 
 from django.conf import settings
 from django.contrib import messages
-from django.contrib.auth import logout
 from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.shortcuts import redirect
@@ -20,11 +18,9 @@ from tequio.jobs.actions import queue_letter
 from tequio.jobs.queries import suspended_since
 from tequio.kit.clock import now
 from tequio.kit.part import leads_on
-from tequio.people import actions, policies, queries
-from tequio.people.forms import DeleteAccountForm
+from tequio.people import actions, queries
 from tequio.people.models import User
 from tequio.people.queries import Request
-from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, posted
 from tequio.web.letters import write_letter
 from tequio.web.page import page
@@ -73,14 +69,6 @@ def choose_office(request: Request) -> HttpResponse:
 
 
 @login_required
-@require_POST
-def export_account(request: Request) -> HttpResponse:
-    """Hand over everything kept about oneself, as JSON."""
-    data = actions.export_account(user=_own_account(request), actor=request.actor, at=now())
-    return answer_file("json", "tequio", json.dumps(data, ensure_ascii=False, indent=2), is_open=False)
-
-
-@login_required
 def release_identity(request: Request) -> HttpResponse:
     """Let go the identity of an institution that opens one's account, after asking."""
     return answer_form(
@@ -99,23 +87,6 @@ def release_identity(request: Request) -> HttpResponse:
             "email address."
         ),
     )
-
-
-@login_required
-def delete_account(request: Request) -> HttpResponse:
-    """Delete one's own account, after asking."""
-    form = DeleteAccountForm(posted(request))
-    if form.is_valid():
-        with form.showing_refusals():
-            actions.delete_account(user=_own_account(request), actor=request.actor, at=now())
-            logout(request)
-            messages.success(
-                request, _("Your account is deleted. What you did in your roles stays in the public record.")
-            )
-            return redirect(settings.LOGOUT_REDIRECT_URL)
-    asked = (policies.is_endable(one, now()) for one in request.tenures)
-    obstacle = next((one.reason for one in asked if not one), "")
-    return page(request, "people/account_delete.html", form=form, tenures=request.tenures, obstacle=obstacle)
 
 
 def _own_account(request: Request) -> User:

@@ -7,6 +7,7 @@ from dataclasses import dataclass
 from datetime import datetime
 from typing import Any, BinaryIO
 
+from django.db.models import QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.kit.actor import Actor
@@ -32,6 +33,8 @@ disclosable: Slot[[Collection[str]], Mapping[str, Collection[str]]] = Slot("reco
 copies: Slot[[Collection[str]], Mapping[str, PublicFile]] = Slot("record.copies")
 # Told of each fact (type, body) that came back after a restore: rooms with personal data of their own erase it again.
 returned: Slot[[str, dict[str, Any]], None] = Slot("record.returned")
+# Told once of all the entries that came back, when it is safe to state new facts.
+rebuilt: Slot[[QuerySet[Entry], datetime], None] = Slot("record.rebuilt")
 # What whoever asks may do with an entry that keeps personal values apart: words and an address.
 offered: Slot[[Actor, Entry], list[tuple[str, str]]] = Slot("record.offered")
 # Filled by the record itself, for a room that packs its own proof: the files of the offline bundle of some subjects,

@@ -27,6 +27,7 @@ from tequio.files.queries import Use, screenings_for
 from tequio.kit import urn
 from tequio.kit.actor import Actor
 from tequio.kit.cache import cached_in_pages
+from tequio.kit.unions import read_together
 from tequio.people.models import Office, User
 from tequio.people.queries import Bench, Officer, bench_of
 from tequio.people.vocab import CIVIL_SOCIETY, COORDINATION, MONITORING
@@ -41,6 +42,7 @@ from tequio.tracking.queries.answering import (
 )
 from tequio.tracking.queries.lists import is_public, public
 from tequio.tracking.queries.rows import LeafRow, leaves
+from tequio.tracking.vocab import CLAIM
 
 _PLACE = "milestone__commitment__plan__jurisdiction"
 _LOADED = (
@@ -225,33 +227,35 @@ def accepted_pieces(milestones: Iterable[int]) -> dict[int, list[str]]:
 
 def personal_data(user: User) -> dict[str, Any]:
     """Return what this room keeps about an account: what it reported, handed in and reviewed."""
-    own = {"person": user}
-    changes = StatusChange.objects.filter(**own).select_related("milestone").order_by("pk")
-    reviews = Review.objects.filter(**own).select_related("evidence").order_by("pk")
-    pieces = Evidence.objects.filter(submitted_by=user).select_related("milestone").order_by("pk")
+    parts: list[tuple[QuerySet[Any], str]] = [
+        (StatusChange.objects.filter(person=user), "milestone__public_id is_claim status note at happened_on"),
+        (Evidence.objects.filter(submitted_by=user), "public_id milestone__public_id title submitted_at"),
+        (Review.objects.filter(person=user), "evidence__public_id decision reason at"),
+    ]
+    changes, pieces, reviews = read_together({rows.model: (rows, names.split()) for rows, names in parts}).values()
     return {
         "status_changes": [
             {
-                "milestone": one.milestone.urn,
-                "status": one.code,
-                "note": one.note,
-                "at": one.at.isoformat(),
-                "happened_on": one.happened_on and one.happened_on.isoformat(),
+                "milestone": record.urn("milestone", milestone),
+                "status": CLAIM if is_claim else status,
+                "note": note,
+                "at": at.isoformat(),
+                "happened_on": day and day.isoformat(),
             }
-            for one in changes
+            for milestone, is_claim, status, note, at, day in changes
         ],
         "evidence": [
             {
-                "evidence": one.urn,
-                "milestone": one.milestone.urn,
-                "title": one.title,
-                "at": one.submitted_at.isoformat(),
+                "evidence": record.urn("evidence", piece),
+                "milestone": record.urn("milestone", milestone),
+                "title": title,
+                "at": at.isoformat(),
             }
-            for one in pieces
+            for piece, milestone, title, at in pieces
         ],
         "reviews": [
-            {"evidence": one.evidence.urn, "decision": one.decision, "reason": one.reason, "at": one.at.isoformat()}
-            for one in reviews
+            {"evidence": record.urn("evidence", piece), "decision": decision, "reason": reason, "at": at.isoformat()}
+            for piece, decision, reason, at in reviews
         ],
     }
 

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from typing import Any
 
+from tequio.kit.unions import read_together
 from tequio.people.models import User
+from tequio.record.queries import urn
 from tequio.tracking.models import (
     Assessment,
     AssessmentReply,
@@ -14,23 +16,38 @@ from tequio.tracking.models import (
 
 
 def personal_judgements(user: User) -> dict[str, Any]:
-    """Return what an account proposed, assessed, answered and reported; one query for each."""
-    proposals = MoveProposal.objects.filter(person=user).select_related("milestone").order_by("pk")
-    assessments = Assessment.objects.filter(person=user).select_related("commitment").order_by("pk")
-    replies = AssessmentReply.objects.filter(person=user).select_related("assessment").order_by("pk")
-    reports = PeriodReport.objects.filter(person=user).select_related("period").order_by("pk")
+    """Return what an account proposed, assessed, answered and reported."""
+    found = read_together(
+        {
+            model: (model._default_manager.filter(person=user), [*lookups.split(), "at"])
+            for model, lookups in (
+                (MoveProposal, "milestone__public_id reason"),
+                (Assessment, "commitment__public_id public_id explanation"),
+                (AssessmentReply, "assessment__public_id text"),
+                (PeriodReport, "period__public_id summary"),
+            )
+        }
+    )
     return {
         "date_proposals": [
-            {"milestone": one.milestone.urn, "reason": one.reason, "at": one.at.isoformat()} for one in proposals
+            {"milestone": urn("milestone", milestone), "reason": reason, "at": at.isoformat()}
+            for milestone, reason, at in found[MoveProposal]
         ],
         "assessments": [
-            {"commitment": one.commitment.urn, "assessment": one.urn, "why": one.explanation, "at": one.at.isoformat()}
-            for one in assessments
+            {
+                "commitment": urn("commitment", of),
+                "assessment": urn("assessment", one),
+                "why": why,
+                "at": at.isoformat(),
+            }
+            for of, one, why, at in found[Assessment]
         ],
         "assessment_replies": [
-            {"assessment": one.assessment.urn, "text": one.text, "at": one.at.isoformat()} for one in replies
+            {"assessment": urn("assessment", to), "text": text, "at": at.isoformat()}
+            for to, text, at in found[AssessmentReply]
         ],
         "period_reports": [
-            {"period": one.period.urn, "summary": one.summary, "at": one.at.isoformat()} for one in reports
+            {"period": urn("period", period), "summary": summary, "at": at.isoformat()}
+            for period, summary, at in found[PeriodReport]
         ],
     }

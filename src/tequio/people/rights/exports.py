@@ -1,0 +1,158 @@
+"""A person's data as she reads and downloads them."""
+
+from __future__ import annotations
+
+import json
+import zipfile
+from collections import defaultdict
+from collections.abc import Iterable, Iterator, Sequence
+from dataclasses import dataclass
+from datetime import date, datetime
+from shutil import copyfileobj
+from tempfile import TemporaryFile
+from typing import IO, Any
+
+from django.core.serializers.json import DjangoJSONEncoder
+from django.utils.text import Truncator
+from django.utils.translation import gettext as _
+
+from tequio.files import queries as files
+from tequio.files.models import File
+from tequio.kit.days import write_day, write_moment
+from tequio.kit.personal import Table
+from tequio.kit.unions import read_together
+from tequio.people import queries as people
+from tequio.people.models import Jurisdiction
+from tequio.people.rights import queries
+from tequio.people.rights.queries import Item, Person
+
+_AT_ONCE = 200  # items of one query
+_TITLE_LENGTH = 70
+
+
+@dataclass(frozen=True)
+class Cell:
+    """One value of an item, under its label. Of a file it is the name, and `file` its public id."""
+
+    column: str
+    label: Any
+    value: Any
+    file: str = ""
+
+    @property
+    def text(self) -> str:
+        return _write_value(self.value)
+
+    @property
+    def path(self) -> str:
+        """Where its file stands in the zip."""
+        return self.file and f"archivos/{self.file}-{files.tidy_name(self.value)}"
+
+
+@dataclass(frozen=True)
+class Sheet:
+    """All that is kept of one item: its own values, then those of the rows that belong to it."""
+
+    item: Item
+    title: str
+    place: Jurisdiction | None
+    cells: list[Cell]
+
+
+def read_sheets(items: Sequence[Item]) -> list[Sheet]:
+    """Return the sheets of those of some items that are still there."""
+    places = {one.pk: one for one in Jurisdiction.objects.all()} if any(one.kind.place for one in items) else {}
+    batches = (items[start : start + _AT_ONCE] for start in range(0, len(items), _AT_ONCE))
+    return [sheet for batch in batches for sheet in _read_batch(batch, places)]
+
+
+def _read_batch(items: Sequence[Item], places: dict[int, Jurisdiction]) -> Iterator[Sheet]:
+    parts, tables = {}, {}
+    for kind, own in queries.group_by_kind(items):
+        for number, table in enumerate(kind.tables):
+            if not number or (table.parent and table.columns):
+                key = table.parent or "pk"
+                rows = queries.select_rows(table).filter(**{f"{key}__in": [one.pk for one in own]})
+                head = [key] if number else [key, kind.title or key, kind.place or key]
+                parts[kind.code, number], tables[kind.code, number] = (rows, head + _list_lookups(table)), table
+    heads, cells = {}, defaultdict(list)
+    for (code, number), found in read_together(parts).items():
+        for pk, *values in found:
+            if not number:
+                heads[code, str(pk)] = values.pop(0), values.pop(0)
+            cells[code, str(pk)] += _read_cells(tables[code, number], values)
+    for item in (one for one in items if (one.kind.code, one.pk) in heads):
+        kind, (title, place) = item.kind, heads[item.kind.code, item.pk]
+        title = Truncator((kind.title and title) or kind.name).chars(_TITLE_LENGTH)
+        yield Sheet(item, title, places.get(place) if kind.place else None, cells[kind.code, item.pk])
+
+
+def _list_lookups(table: Table) -> list[str]:
+    """Return what is read for the columns of a table: of another row its name, of a file also its public id."""
+    lookups = []
+    for name in table.columns:
+        other: Any = table.model._meta.get_field(name).related_model
+        lookups.append(f"{name}__{'name' if hasattr(other, 'name') else 'title'}" if other else name)
+        if other is File:
+            lookups.append(f"{name}__public_id")
+    return lookups
+
+
+def _read_cells(table: Table, values: list[Any]) -> Iterator[Cell]:
+    for name, label in table.columns.items():
+        field: Any = table.model._meta.get_field(name)
+        value = values.pop(0)
+        file = values.pop(0) if field.related_model is File else ""
+        if value not in (None, "", [], {}):
+            yield Cell(name, label, dict(field.flatchoices).get(value, value) if field.choices else value, file)
+
+
+def _write_value(value: Any) -> str:
+    if isinstance(value, bool):
+        return _("Yes") if value else _("No")
+    if isinstance(value, datetime):
+        return write_moment(value)
+    if isinstance(value, date):
+        return write_day(value)
+    if isinstance(value, dict):
+        return "; ".join(f"{name}: {_write_value(one)}" for name, one in value.items())
+    if isinstance(value, list):
+        return "; ".join(map(_write_value, value))
+    return str(value)
+
+
+def write_json(person: Person, sheets: Iterable[Sheet]) -> str:
+    """Write all that is kept of a person; of an account, also under the headings that its download always had."""
+    data: dict[str, Any] = {"email": person.addresses[0]}
+    if person.user:
+        data |= people.account_data(person.user) | {"identities": people.identities_of(person.user)}
+    data["items"] = [
+        {
+            "kind": one.item.kind.code,
+            "name": one.item.kind.name,
+            "title": one.title,
+            "place": one.place and one.place.name,
+            "purpose": one.item.kind.purpose,
+            "period": one.item.kind.period,
+            "stays": one.item.kind.stays,
+            "values": [
+                {"column": cell.column, "label": cell.label, "value": cell.path or cell.value} for cell in one.cells
+            ],
+        }
+        for one in sheets
+    ]
+    return json.dumps(data, ensure_ascii=False, indent=2, cls=DjangoJSONEncoder)
+
+
+def write_zip(person: Person, sheets: Sequence[Sheet]) -> IO[bytes]:
+    """Write the same, with her files as she sent them."""
+    made = TemporaryFile()  # noqa: SIM115
+    with zipfile.ZipFile(made, "w", zipfile.ZIP_DEFLATED) as packed:
+        packed.writestr("mis-datos.json", write_json(person, sheets))
+        paths = {cell.file: cell.path for sheet in sheets for cell in sheet.cells if cell.file}
+        for one in File.objects.filter(public_id__in=paths).select_related("original"):
+            if files.holds(one.original):
+                with files.open(one.original) as source, packed.open(paths[one.public_id], "w") as target:
+                    copyfileobj(source, target)
+    made.seek(0)
+    return made
