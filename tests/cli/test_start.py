@@ -47,7 +47,7 @@ def test_a_site_starts_without_the_libraries_that_write_office_files_calendars_a
     loaded = set(subprocess.run([sys.executable, "-c", load], capture_output=True, text=True, env=given).stdout.split())
 
     assert "tequio.paper.spreadsheet" in loaded
-    assert not loaded & {"docx", "icalendar", "openpyxl", "pyoxigraph"}
+    assert not loaded & {"docx", "icalendar", "openpyxl", "pi_heif", "pyoxigraph"}
 
 
 def test_doctor_and_the_preview_of_an_import_ask_no_slot_and_load_none(tmp_path: Path) -> None:

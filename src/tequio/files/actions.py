@@ -74,13 +74,13 @@ def keep_file(
         found = replace(seen.found, cause=seen.found.cause or Cause.PEOPLE) if lists_people else seen.found
         copy.write(seen.copy)
         # Bytes first, then rows: a crash or a failed transaction leaves bytes without a row, swept after a day.
-        original, public = _place_blob(received, kind), _place_blob(copy, kind)
+        original, public = _place_blob(received, kind), _place_blob(copy, kind.copy_kind)
     scans = seen.scans if is_scan is None else find_scans(kind, seen.copy, is_scan=is_scan)
     file = File.objects.create(
         public_id=ids.public_id(),
         original=original,
         public_copy=public,
-        name=names.tidy(upload.name or ""),
+        name=kind.name_copy(names.tidy(upload.name or "")),
         title=title,
         credit=credit,
         licence=licence,
@@ -328,7 +328,7 @@ def _share_copy(file: File, copy: bytes | None, *, is_private: bool, left_out: d
     if copy is not None:
         with storage.incoming() as incoming:
             incoming.write(copy)
-            file.public_copy = _place_blob(incoming, sniff.BY_MEDIA_TYPE[file.original.media_type])
+            file.public_copy = _place_blob(incoming, sniff.BY_MEDIA_TYPE[file.original.media_type].copy_kind)
             file.cleaner, file.is_unclean = publiccopy.CLEANER, False
     file.is_private, file.left_out = is_private or file.is_unclean, left_out
     file.save(update_fields=["is_private", "left_out", "public_copy", "cleaner", "is_unclean"])

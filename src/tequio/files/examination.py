@@ -123,7 +123,7 @@ def shrink_picture(upload: UploadedFile[bytes], most: int) -> UploadedFile[bytes
     """Return the middle of a picture, 8 wide by 5 high, as the best WebP of at most so many bytes. Raises Refused."""
     with storage.incoming() as received:
         kind = identify_upload(upload, received)
-        if kind.extension not in ("jpg", "png", "webp"):
+        if kind.family != "picture":
             raise Refused("upload", _("Choose a picture: PNG or JPEG."))
         copy = examine_upload(upload, kind, received).copy
     upload.seek(0)

@@ -97,7 +97,9 @@ def _clean_document(brought: Brought) -> Cleaned:
         except Refused as refusal:
             raise Unreached("unreadable") from refusal
     cause = found.cause or (Cause.UNREAD if find_scans(kind, body) else "")
-    return Cleaned(body, kind.media_type, kind.extension, cause, sum(map(len, found.left_out.values())))
+    return Cleaned(
+        body, kind.copy_kind.media_type, kind.copy_kind.extension, cause, sum(map(len, found.left_out.values()))
+    )
 
 
 @dataclass

@@ -15,6 +15,9 @@ from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
 from django.db.models import ManyToOneRel, Q
 
 from tequio.files import screening, storage
+from tequio.files.archives import is_archive as is_archive
+from tequio.files.archives import read_archive as read_archive
+from tequio.files.archives import refuse_members as refuse_members
 from tequio.files.examination import examine_ahead as examine_ahead
 from tequio.files.examination import examine_first as examine_first
 from tequio.files.examination import shrink_picture as shrink_picture
@@ -256,6 +259,12 @@ def open_held(sha256: str) -> BinaryIO:
 def tidy_name(name: str) -> str:
     """Return a file's name as a stranger wrote it, made fit to show and to save."""
     return names.tidy(name)
+
+
+def name_original(file: File) -> str:
+    """Return what a file is called as it was received; its own name is that of its public copy."""
+    kind = BY_MEDIA_TYPE.get(file.original.media_type)
+    return names.change_extension(file.name, kind.extension) if kind and kind.copy_kind is not kind else file.name
 
 
 def write_ticket(sha256: str, name: str, actor: Actor) -> str:

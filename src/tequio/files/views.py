@@ -60,7 +60,7 @@ def original(request: FileRequest, public_id: str) -> HttpResponseBase:
         raise Http404
     if not queries.holds(file.original):
         return page(request, "files/missing.html", status=404, file=file, sha256=file.original_id)
-    response = _serve(request, file.original, file.name, always_attached=True)
+    response = _serve(request, file.original, queries.name_original(file), always_attached=True)
     response["Cache-Control"] = "private, no-store"
     return response
 

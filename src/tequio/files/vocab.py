@@ -12,7 +12,8 @@ CREDIT_LENGTH = 200
 NAME_LENGTH = 120
 
 # For the `accept` attribute of a file field. The content decides; this only helps to choose.
-ACCEPT = ".pdf,.jpg,.jpeg,.png,.webp,.docx,.xlsx,.pptx,.odt,.ods,.odp,.csv,.txt,.json,.geojson"
+PICTURES = ".jpg,.jpeg,.png,.webp,.heic,.heif"
+ACCEPT = f".pdf,{PICTURES},.docx,.xlsx,.pptx,.odt,.ods,.odp,.csv,.txt,.json,.geojson"
 
 # All that the copy of a web page may load: what it holds itself.
 PAGE_POLICY = "default-src 'none'; img-src data:; style-src 'unsafe-inline'; form-action 'none'; base-uri 'none'"

@@ -15,7 +15,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files.queries import shrink_picture
-from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Consent
+from tequio.files.vocab import CREDIT_LENGTH, PICTURES, TITLE_LENGTH, Consent
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold
 from tequio.portal import queries
@@ -163,8 +163,8 @@ class CoverForm(RefusableForm):
 
     upload = forms.FileField(
         label=_("Picture"),
-        help_text=_("JPG, PNG or WebP, wider than high. Only a small copy of its middle is kept."),
-        widget=forms.FileInput(attrs={"accept": ".png,.jpg,.jpeg,.webp"}),
+        help_text=_("JPG, PNG, WebP or HEIC, wider than high. Only a small copy of its middle is kept."),
+        widget=forms.FileInput(attrs={"accept": PICTURES}),
     )
     alt = forms.CharField(
         label=_("What it shows"), help_text=_("For people who cannot see it."), max_length=TITLE_LENGTH

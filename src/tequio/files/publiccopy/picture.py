@@ -8,6 +8,7 @@ from typing import Any, BinaryIO
 from django.utils.translation import gettext_lazy as _
 from PIL import Image, ImageCms, ImageOps
 
+from tequio.files.publiccopy import heic
 from tequio.kit.policy import Refused
 
 PIXELS = 60_000_000
@@ -25,11 +26,14 @@ _MOVES = _("Animated pictures are not accepted. Save a still picture and upload 
 
 
 def clean(extension: str, file: BinaryIO) -> bytes:
-    """Return the picture without EXIF, place, comments, thumbnails or profile."""
+    """Return the picture without EXIF, place, comments, thumbnails or profile; a HEIC as a JPEG."""
     try:
+        if extension == "heic":
+            with Image.open(io.BytesIO(heic.decode_heic(file.read(), PIXELS)), formats=["TIFF"]) as picture:
+                return _repaint("jpg", picture)
         with Image.open(file, formats=_FORMATS[extension]) as picture:
             return _repaint(extension, picture)
-    except (Image.DecompressionBombError, Image.DecompressionBombWarning) as error:
+    except (Image.DecompressionBombError, Image.DecompressionBombWarning, heic.TooLarge) as error:
         raise Refused("upload", _LARGE) from error
     except (OSError, ValueError, SyntaxError, EOFError) as error:
         raise Refused("upload", _DAMAGED) from error

@@ -21,6 +21,15 @@ class Kind:
     media_type: str
     family: str
 
+    @property
+    def copy_kind(self) -> Kind:
+        """The type of its public copy: few browsers show a HEIC."""
+        return KINDS["jpg"] if self.extension == "heic" else self
+
+    def name_copy(self, name: str) -> str:
+        """Return what the public copy of a file of this type is called."""
+        return name if self.copy_kind is self else names.change_extension(name, self.copy_kind.extension)
+
 
 _OOXML = "application/vnd.openxmlformats-officedocument."
 KINDS = {
@@ -30,6 +39,7 @@ KINDS = {
         Kind("jpg", "image/jpeg", "picture"),
         Kind("png", "image/png", "picture"),
         Kind("webp", "image/webp", "picture"),
+        Kind("heic", "image/heic", "picture"),
         Kind("docx", f"{_OOXML}wordprocessingml.document", "office"),
         Kind("xlsx", f"{_OOXML}spreadsheetml.sheet", "office"),
         Kind("pptx", f"{_OOXML}presentationml.presentation", "office"),
@@ -43,7 +53,8 @@ KINDS = {
     )
 }
 BY_MEDIA_TYPE = {kind.media_type: kind for kind in KINDS.values()}
-_ALIASES = {"jpeg": "jpg", "jpe": "jpg"}
+_ALIASES = {"jpeg": "jpg", "jpe": "jpg", "heif": "heic"}
+_HEIC_BRANDS = (b"heic", b"heix", b"heim", b"heis", b"mif1")  # of still pictures
 _GEOJSON = {
     "FeatureCollection",
     "Feature",
@@ -83,7 +94,7 @@ _MARKUP += (
     b"mime-v",
 )
 
-_LIST = "PDF, JPG, PNG, WebP, DOCX, XLSX, PPTX, ODT, ODS, ODP, CSV, TXT, JSON, GeoJSON"
+_LIST = "PDF, JPG, PNG, WebP, HEIC, DOCX, XLSX, PPTX, ODT, ODS, ODP, CSV, TXT, JSON, GeoJSON"
 _SAVE_AS_PDF = _("Web pages and SVG drawings are not accepted, because they can carry programs. Save it as PDF or PNG.")
 _OLD = _(
     "This is an old or password-protected office format. Save it as .docx, .xlsx, .pptx or .odt, without password."
@@ -142,6 +153,7 @@ def _check_picture(kind: Kind, head: bytes, file: BinaryIO) -> None:
         "jpg": head[:3] == b"\xff\xd8\xff",
         "png": head[:8] == b"\x89PNG\r\n\x1a\n",
         "webp": head[:4] == b"RIFF" and head[8:12] == b"WEBP",
+        "heic": head[4:8] == b"ftyp" and head[8:12] in _HEIC_BRANDS,
     }
     if not found[kind.extension]:
         raise _mismatch(kind, head)

@@ -35,3 +35,8 @@ def extension(name: str) -> str:
     """Return the extension in small letters, without its dot."""
     stem, dot, end = name.rpartition(".")
     return end.lower() if dot and stem else ""
+
+
+def change_extension(name: str, new: str) -> str:
+    """Return a name with another extension."""
+    return f"{name.rpartition('.')[0] or name}.{new}"

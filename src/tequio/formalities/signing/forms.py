@@ -17,7 +17,7 @@ from django.utils.translation import pgettext_lazy
 from django.views.decorators.debug import sensitive_variables
 
 from tequio.files.models import File
-from tequio.files.vocab import SCAN_FIELD
+from tequio.files.vocab import PICTURES, SCAN_FIELD
 from tequio.formalities.signing import signer
 from tequio.formalities.signing.models import Instrument, Signatory
 from tequio.formalities.signing.queries import Sheet
@@ -160,7 +160,7 @@ class ScanForm(RefusableForm):
         help_text=_(
             "A PDF or a picture. Next you see it and tick whose signatures it bears; until then it is private."
         ),
-        widget=forms.FileInput(attrs={"accept": ".pdf,.jpg,.jpeg,.png,.webp"}),
+        widget=forms.FileInput(attrs={"accept": f".pdf,{PICTURES}"}),
     )
 
     def __init__(self, request: Any, instrument: Instrument) -> None:
@@ -231,4 +231,4 @@ class CheckForm(RefusableForm):
 
     error_title: Any = _("It was not compared:")
 
-    upload = BytesField(label=_("Your copy"), accept=".pdf,.jpg,.jpeg,.png,.webp")
+    upload = BytesField(label=_("Your copy"), accept=f".pdf,{PICTURES}")

@@ -8,6 +8,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from tequio.files.vocab import PICTURES
 from tequio.people import queries
 from tequio.people.forms.people import CHOOSE, DAY
 from tequio.people.models import AgentNetwork, Ally, Approach, Institution, Jurisdiction, Organisation, Post
@@ -335,7 +336,7 @@ class ImageForm(RefusableForm):
     upload = forms.FileField(
         label=_("Logo"),
         help_text=_("PNG or JPEG. It is shown small, on the page's own background."),
-        widget=forms.ClearableFileInput(attrs={"accept": ".png,.jpg,.jpeg,.webp"}),
+        widget=forms.ClearableFileInput(attrs={"accept": PICTURES}),
         required=False,
     )
     logo_alt = forms.CharField(

@@ -9,6 +9,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files.queries import shrink_picture
+from tequio.files.vocab import PICTURES
 from tequio.kit.policy import Refused
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import INTRODUCTION_LENGTH, PICTURE_BYTES
@@ -35,7 +36,7 @@ class LookForm(RefusableForm):
     upload = forms.FileField(
         label=_("Picture"),
         help_text=_("A landscape or a building, without people, that you may publish. It is cropped and shown small."),
-        widget=forms.ClearableFileInput(attrs={"accept": ".png,.jpg,.jpeg,.webp"}),
+        widget=forms.ClearableFileInput(attrs={"accept": PICTURES}),
         required=False,
     )
     picture_alt = forms.CharField(

@@ -1,5 +1,6 @@
 """Every change in following a commitment, by noun."""
 
+from tequio.tracking.actions.archives import submit_archive
 from tequio.tracking.actions.assessments import answer_assessment, assess_commitment
 from tequio.tracking.actions.evidence import (
     resubmit_evidence,

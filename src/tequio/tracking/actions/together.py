@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass
 from datetime import date, datetime
 from decimal import Decimal
@@ -12,13 +13,14 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.queries import examine_ahead
+from tequio.files.queries import examine_ahead, is_archive, read_archive
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Denied, Refused, require
 from tequio.plans.models import Milestone
 from tequio.record.actions import audit
 from tequio.tracking import policies, queries
 from tequio.tracking.actions import _telling
+from tequio.tracking.actions.archives import submit_archive
 from tequio.tracking.actions.evidence import submit_evidence
 from tequio.tracking.actions.statuses import report_status
 from tequio.tracking.events import StatusesReported
@@ -89,7 +91,8 @@ def report_statuses(
     kept: list[Standing] = []
     for one in reports:
         for upload in filter(None, (piece.upload for piece in one.evidence)):
-            examine_ahead(upload)
+            with suppress(Refused):  # its row says so
+                (read_archive if is_archive(upload) else examine_ahead)(upload)
         try:
             kept.append(_keep_row(one, is_rehearsal, actor=actor, at=at))
         except Refused as refusal:
@@ -135,8 +138,12 @@ def _attach(piece: Attachment, milestone: Milestone, *, actor: Actor, at: dateti
         "consent": piece.consent,
     }
     mended = queries.returned_to(actor).filter(milestone=milestone, kind=piece.kind).first()
+    said = {**said, "milestone": milestone, "supersedes": mended}
     try:
-        submit_evidence(milestone=milestone, supersedes=mended, **said, actor=actor, at=at)
+        if piece.upload and is_archive(piece.upload):
+            submit_archive(submit=submit_evidence, members=read_archive(piece.upload), said=said, actor=actor, at=at)
+        else:
+            submit_evidence(**said, actor=actor, at=at)
     except Refused as refusal:
         raise Refused(f"{piece.name}-{refusal.field}", refusal.reason) from refusal
 

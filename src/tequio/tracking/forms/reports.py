@@ -80,7 +80,10 @@ class PieceForm(RefusableForm):
         label=_("File"),
         required=False,
         help_text=format_lazy(
-            _("PDF, image, text, spreadsheet or word-processor file, of {limit} MB at most."),
+            _(
+                "PDF, image (HEIC too), text, spreadsheet or word-processor file, of {limit} MB at most. Each file of "
+                "a ZIP becomes a piece of evidence."
+            ),
             limit=settings.FILES_LIMIT // 2**20,
         ),
     )

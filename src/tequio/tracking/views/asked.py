@@ -14,11 +14,13 @@ from django.utils.translation import gettext as _
 
 from tequio.evidence.models import Piece
 from tequio.files import queries as files
+from tequio.kit.clock import now
 from tequio.kit.ids import PUBLIC_ID
 from tequio.kit.prepared import prepared
 from tequio.people.queries import Officer, Request, Visitor
 from tequio.plans import queries as plan_queries
 from tequio.plans.models import ActionPlan, Commitment, Milestone
+from tequio.tracking.actions import submit_archive
 from tequio.web.forms import RefusableForm
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
@@ -65,6 +67,29 @@ def milestone_of(request: Request, public_id: str) -> Milestone:
     for found in visible.filter(commitment__plan__jurisdiction=request.jurisdiction, public_id=public_id).order_by():
         return found
     raise plan_queries.explain_absence(request.jurisdiction, milestones__public_id=public_id)
+
+
+def hand_in(request: Request, submit: Callable[..., Piece], **said: Any) -> None:
+    """Hand in one piece, or each file of a ZIP; say so, and which may hold personal data."""
+    upload, actor, at = said["upload"], request.actor, now()
+    if upload and files.is_archive(upload) and isinstance(actor, Officer):  # nobody else's is opened
+        pieces = submit_archive(submit=submit, members=files.read_archive(upload), said=said, actor=actor, at=at)
+    else:
+        pieces = [submit(**said, actor=actor, at=at)]
+    _tell_handed_in(request, pieces)
+
+
+def _tell_handed_in(request: Request, pieces: list[Piece]) -> None:
+    if len(pieces) == 1:
+        messages.success(request, _("The evidence was handed in. Somebody of another institution will review it."))
+        warn_of_personal_data(request, pieces[0])
+        return
+    says = _("The ZIP became %(n)s pieces of evidence. Somebody of another institution will review each.")
+    messages.success(request, says % {"n": len(pieces)})
+    found = files.screenings_of([one.file_id for one in pieces if one.file_id])
+    if grave := [one.file.name for one in pieces if one.file and one.file.pk in found and found[one.file.pk].is_grave]:
+        says = _("There may be personal data in %(files)s. A note beside each says where, and what to do.")
+        messages.warning(request, says % {"files": ", ".join(grave)})
 
 
 def warn_of_personal_data(request: Request, piece: Piece) -> None:

@@ -35,7 +35,7 @@ from tequio.tracking import actions, policies, queries
 from tequio.tracking.forms import EvidenceForm, ReportForm, ResubmissionForm, ReviewForm
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.counts import list_counted
-from tequio.tracking.views.asked import ask_to_resubmit, milestone_of, warn_of_personal_data
+from tequio.tracking.views.asked import ask_to_resubmit, hand_in, milestone_of
 from tequio.tracking.vocab import Left, Status
 from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
 from tequio.web.page import canonical, page
@@ -73,11 +73,7 @@ def submit(request: Request, public_id: str, slug: str) -> HttpResponse:
     if form.is_valid():
         mended = queries.returned_to(request.actor).filter(milestone=found, kind=form.cleaned_data["kind"]).first()
         with form.showing_refusals():
-            made = actions.submit_evidence(
-                milestone=found, supersedes=mended, **form.cleaned_data, actor=request.actor, at=clock.now()
-            )
-            messages.success(request, _("The evidence was handed in. Somebody of another institution will review it."))
-            warn_of_personal_data(request, made)
+            hand_in(request, actions.submit_evidence, milestone=found, supersedes=mended, **form.cleaned_data)
             return redirect(found.get_absolute_url() + "#evidence")
     return _show_milestone(request, found, evidence_form=form, held=_hold_upload(request, form, found))
 

@@ -9,7 +9,7 @@ from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Version
-from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Licence
+from tequio.files.vocab import CREDIT_LENGTH, PICTURES, TITLE_LENGTH, Licence
 from tequio.training.cards import queries
 from tequio.training.cards.models import DataCard
 from tequio.training.cards.vocab import LONGEST_QUESTION, LONGEST_TOPIC, USUAL_VALUES, Consent
@@ -96,8 +96,8 @@ class PictureForm(CaptionForm):
 
     upload = forms.FileField(
         label=_("Picture"),
-        help_text=_("JPG, PNG or WebP. The public copy carries no location or camera data."),
-        widget=forms.FileInput(attrs={"accept": "image/jpeg,image/png,image/webp"}),
+        help_text=_("JPG, PNG, WebP or HEIC. The public copy carries no location or camera data."),
+        widget=forms.FileInput(attrs={"accept": PICTURES}),
     )
     licence = forms.ChoiceField(label=_("Licence"), choices=Licence.choices)
     consent = forms.ChoiceField(

@@ -28,7 +28,7 @@ from tequio.tracking.formats.models import FilledFormat, FormatEvidence
 from tequio.tracking.formats.views.formats import format_of
 from tequio.tracking.forms import ReviewForm
 from tequio.tracking.queries.counts import list_counted
-from tequio.tracking.views.asked import ask_to_resubmit, commitment_of, warn_of_personal_data
+from tequio.tracking.views.asked import ask_to_resubmit, commitment_of, hand_in
 from tequio.tracking.views.downloads import hand_over_records
 from tequio.web.forms import RefusableForm, WithdrawalForm, posted, reason_field
 from tequio.web.page import page
@@ -108,9 +108,7 @@ def prove(request: Request, public_id: str, slug: str, filled_id: str) -> HttpRe
     form = IndicatorEvidenceForm(request.POST, request.FILES, indicators=_indicator_choices(found))
     if form.is_valid():
         with form.showing_refusals():
-            made = actions.prove_indicator(filled=found, **form.cleaned_data, actor=request.actor, at=clock.now())
-            messages.success(request, _("The evidence was handed in. Somebody of another institution will review it."))
-            warn_of_personal_data(request, made)
+            hand_in(request, actions.prove_indicator, filled=found, **form.cleaned_data)
             return redirect(found)
     return _show_filled_format(request, found, form=form)
 
