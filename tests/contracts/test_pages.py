@@ -16,6 +16,7 @@ from __future__ import annotations
 
 import csv
 import os
+import re
 from collections.abc import Iterator
 from fcntl import LOCK_EX, flock
 from functools import partial
@@ -56,6 +57,7 @@ HEAD = ["name", "method", "arguments", *worlds.ROLES, "class"]
 CEILINGS = {"simple": 10, "usual": 20, "rich": 40, "large": 60, "bulk": 112}
 # These ask every app. tests/cache holds the desk to 40 queries once it was opened.
 OWN_CEILINGS = {"people:remove_institution": 139, "portal:desk": 174, "portal:everything": 484}
+TRAP = re.compile('name="website"[^>]* tabindex="-1"')  # of a TrappedForm
 
 Row = dict[str, str]
 
@@ -256,6 +258,8 @@ def test_each_role_gets_its_answer(row: Row, world: SimpleNamespace) -> None:
         ACCEPTED.append(row)
     assert answers == {role: row[role] for role in asked}
     assert most <= OWN_CEILINGS.get(row["name"], CEILINGS[row["class"] or "simple"]), "too many queries for its class"
+    for page in (page for _, _, page in asked.values() if TRAP.search(page)):
+        assert "data-purpose" in page, "a form for strangers has no short notice: name its route in a personal.py"
     if not IS_BRIEF:
         nobody(sorted(set(judge_words(row, {role: page for role, (_, _, page) in asked.items()}, world))))
 

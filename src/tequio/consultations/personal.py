@@ -91,4 +91,16 @@ REGISTER = (
         part="consultations",
         routes=("consultations:confirm_delivery", "consultations:add_deliveries"),
     ),
+    PersonalData(
+        code="clarity-ratings",
+        name=_("Ratings of how clear a text is"),
+        whose=_("Whoever rates a text."),
+        what=_("Your answers are only added up. A scrambled mark of your connection is kept."),
+        purpose=_("To learn whether the text is clear, and to keep anybody from answering too often."),
+        period=_("The mark of your connection expires after an hour."),
+        public=_("Only sums."),
+        stays=_("Nothing says which answers were yours."),
+        part="consultations",
+        routes=("consultations:rate_clarity",),
+    ),
 )

@@ -78,7 +78,7 @@ REGISTER = (
             _describe_kind(PilotReport, "results", "learnings", "adjustments"),
         ),
         part=PART,
-        routes=("lab:draft_work", "lab:change_work", "lab:fork_work"),
+        routes=("lab:draft_work", "lab:change_work"),
         title="title",
         place="jurisdiction",
         erase=erase_work,

@@ -178,7 +178,7 @@ REGISTER = (
                 addresses=("sender",),
             ),
         ),
-        routes=("people:write_to",),
+        routes=("people:write_to", "practices:bank_ask"),
         title="text",
         erase=lambda one, at: rights.delete_item(row=one, actor=SYSTEM, at=at),
     ),

@@ -134,7 +134,12 @@ REGISTER = (
             Table(JuryMotion, internal=("content",), parent="mover"),
         ),
         part="practices",
-        routes=("practices:jury_add", "practices:jury_replace", "practices:jury_conflicts"),
+        routes=(
+            "practices:jury_add",
+            "practices:jury_replace",
+            "practices:jury_invitation",
+            "practices:jury_conflicts",
+        ),
         title="seat__jury__call__title",
         place="seat__jury__call__jurisdiction",
         erase=erase_juror,

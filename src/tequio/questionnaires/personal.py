@@ -43,6 +43,11 @@ REGISTER = (
             Table(Answer, internal=("text", "choices", "url", "file"), parent="response"),
         ),
         part="questionnaires",
-        routes=("questionnaires:start", "questionnaires:answer_by_link", "questionnaires:paper"),
+        routes=(
+            "questionnaires:start",
+            "questionnaires:answer",
+            "questionnaires:answer_by_link",
+            "questionnaires:paper",
+        ),
     ),
 )

@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django.utils.translation import gettext as _
 
+from tequio.kit.part import every_part
 from tequio.kit.personal import PersonalData
 from tequio.kit.slot import Slot
 from tequio.web.ways import Link
@@ -14,8 +16,15 @@ from tequio.web.ways import Link
 place_notices: Slot[[], list[Link]] = Slot("web.place_notices")
 
 
+def describe_kinds(kinds: Iterable[PersonalData], consents: Mapping[str, str] | None = None) -> list[dict[str, Any]]:
+    """Return the words of some kinds for `components/personal_data.html`: those of every site, then part by part."""
+    parts = {"": _("In the whole site")} | {one.code: str(one.name) for one in every_part()}
+    ordered = sorted(kinds, key=lambda kind: list(parts).index(kind.part))
+    return [describe_kind(kind, (consents or {}).get(kind.code, "")) | {"part": parts[kind.part]} for kind in ordered]
+
+
 def describe_kind(kind: PersonalData, consent: str = "") -> dict[str, Any]:
-    """Return the words of a kind for `components/personal_data.html`, as plain JSON."""
+    """Return the words of a kind, as plain JSON."""
     if kind.is_sensitive:
         consent = _("These data are sensitive: they need your express consent.")
     rows = (

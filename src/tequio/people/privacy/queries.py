@@ -18,7 +18,7 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.part import list_off
 from tequio.kit.personal import PersonalData, list_personal_data
 from tequio.people.models import Jurisdiction
-from tequio.web.privacy import describe_kind
+from tequio.web.privacy import describe_kind, describe_kinds
 from tequio.web.ways import Link
 
 
@@ -52,12 +52,9 @@ def list_notices() -> list[Link]:
 
 def write_sections(place: Jurisdiction, stated: Mapping[str, Any]) -> list[dict[str, Any]]:
     """Word the whole notice. With nothing stated, it is what the site knows by itself."""
-    said = stated.get
-    exempt = said("exempt", ())
-    kinds = [
-        describe_kind(kind, _describe_consent(is_exempt=kind.code in exempt) if stated else "")
-        for kind in list_collected(place)
-    ]
+    said, collected = stated.get, list_collected(place)
+    consents = {kind.code: _describe_consent(is_exempt=kind.code in stated["exempt"]) for kind in collected if stated}
+    kinds = describe_kinds(collected, consents)
     sections = [
         _make_section(_("Who is responsible for your data"), said("controller"), said("address")),  # I
         _make_section(_("Which data are kept, and what for"), _list_sensitive(kinds), kinds=kinds),  # II, IV

@@ -5,6 +5,8 @@ from __future__ import annotations
 from datetime import datetime
 from types import SimpleNamespace
 
+from tequio.people.queries import Visitor
+from tequio.questionnaires.actions import start_response
 from tequio.questionnaires.tests import worlds, worlds_kinds, worlds_results
 from tequio.questionnaires.tests import worlds_answering as answering
 
@@ -18,6 +20,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     worlds_results.crowd(counted, at, [said] * 15, channel="paper", sex="women")
     world.counted_survey = counted.questionnaire
     world.open_survey = answering.open_survey(world, at, naming="optional", asks_profile=True)
+    _begun, world.answer_token = start_response(version=world.open_survey, actor=Visitor(), at=at)
     world.live_question_key = world.response.version.questions.first().pk
     world.paper_sheet = answering.type_sheet(world.open_survey, world, at, park="yes")
     world.survey_draft = worlds.questionnaire(world, at, title="Un borrador")

@@ -26,7 +26,7 @@ from tequio.kit.personal import list_personal_data
 from tequio.web.accent import write_sheet
 from tequio.web.forms import list_typed
 from tequio.web.page import closed_to_crawlers, page
-from tequio.web.privacy import describe_kind, place_notices
+from tequio.web.privacy import describe_kinds, place_notices
 from tequio.web.problems import answer_problem, wants_problem
 from tequio.web.views import samples
 
@@ -104,7 +104,7 @@ def accessibility(request: HttpRequest) -> HttpResponse:
 @require_safe
 def privacy(request: HttpRequest) -> HttpResponse:
     """Show what is kept about people, and for how long."""
-    kinds = [describe_kind(one) for one in list_personal_data()]
+    kinds = describe_kinds(list_personal_data())
     return page(request, "web/privacy.html", kinds=kinds, notices=[one for said in place_notices.ask() for one in said])
 
 

@@ -10,7 +10,6 @@ from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.http import HttpResponse
 from django.shortcuts import redirect
-from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.clock import now
@@ -119,7 +118,6 @@ def join_team(request: Request, public_id: str) -> HttpResponse:
         partial(actions.join_team, team=team, invitation=invitation),
         title=title,
         lede=_NOTICE,
-        links=[Link(_("Privacy notice"), reverse("web:privacy"))],
         names_people=True,
         back=Link(team, team.get_absolute_url()),
         then=lambda _made: redirect(team.address("roster")),
