@@ -14,7 +14,7 @@ from tequio.contributions.models import Contribution, Voice
 from tequio.contributions.tests import worlds
 from tequio.contributions.tests import worlds_workbooks as sheets
 from tequio.files.models import File
-from tequio.record.models import Entry
+from tequio.record import queries as record
 from tests.dumping import dump_database
 from tests.erasing import erase_items
 
@@ -43,7 +43,7 @@ def test_words_name_files_and_link_go_with_one_fact_and_the_answer_stays(world: 
     assert "zenaida" not in dump_database().lower()
     assert not File.objects.exists()
     assert queries.contribution_by_token(token) is None
-    assert Entry.objects.filter(type=ContributionErased.name).count() == 1
+    assert record.feed(type=ContributionErased.name).count() == 1
     assert made.points.get().answers.count() == 1
     assert worlds.again(other).text == worlds.QUESTION
 

@@ -10,7 +10,7 @@ import pytest
 from tequio.notices import actions
 from tequio.notices.models import CalendarKey, Reader, Reminding
 from tequio.people.tests.worlds import STRANGER
-from tequio.record.models import Trail
+from tequio.record import queries as record
 from tests.dumping import dump_database
 from tests.erasing import erase_items
 
@@ -28,7 +28,7 @@ def test_a_reader_goes_with_the_traces_of_what_she_followed(world: Any, at: date
 
     assert Reader.objects.get().address == "otro@example.org"
     assert "vecina@" not in dump_database()
-    assert set(Trail.objects.filter(subject=by_account.urn).values_list("type", flat=True)) == {"notices.reader-left"}
+    assert set(record.trail_of(by_account.urn).values_list("type", flat=True)) == {"notices.reader-left"}
 
 
 def test_only_her_reminders_and_calendar_links_go(world: Any, at: datetime) -> None:

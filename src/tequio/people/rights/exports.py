@@ -75,7 +75,8 @@ def _read_batch(items: Sequence[Item], places: dict[int, Jurisdiction]) -> Itera
                 rows = queries.select_rows(table).filter(**{f"{key}__in": [one.pk for one in own]})
                 head = [key] if number else [key, kind.title or key, kind.place or key]
                 parts[kind.code, number], tables[kind.code, number] = (rows, head + _list_lookups(table)), table
-    heads, cells = {}, defaultdict(list)
+    heads = {}
+    cells: dict[tuple[str, str], list[Cell]] = defaultdict(list)
     for (code, number), found in read_together(parts).items():
         for pk, *values in found:
             if not number:

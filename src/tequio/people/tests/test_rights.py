@@ -21,8 +21,8 @@ from tequio.people.models import Contact, Invitation, Leader, User
 from tequio.people.rights import actions, queries, slots, tasks
 from tequio.people.rights.events import PersonErased, RightsRulesSet
 from tequio.people.rights.models import RightsRequest
+from tequio.record import queries as record
 from tequio.record.actions import audit
-from tequio.record.models import Entry, Trail
 from tequio.record.tasks import deliver
 
 HERS = "ana@correo.example"
@@ -151,8 +151,8 @@ def test_deleting_an_account_erases_all_that_its_address_leads_to(world, client_
     assert not User.objects.filter(email=address).exists()
     assert [one.count() for one in (Leader.objects, Row.objects, Invitation.objects.filter(email=address))] == [0, 0, 0]
     assert not Session.objects.filter(pk=elsewhere.session_key).exists()
-    assert Trail.objects.get(pk=trace.pk).after == {"to": "A\n….", "also": f"x{address}"}
-    assert address not in bytes(Entry.objects.get(type=PersonErased.name).entry).decode()
+    assert record.trail_of(world.jurisdiction.urn).get(pk=trace.pk).after == {"to": "A\n….", "also": f"x{address}"}
+    assert address not in bytes(record.feed(type=PersonErased.name).get().entry).decode()
 
 
 def test_the_last_coordination_erases_nothing(world, client_of, at):
@@ -166,7 +166,7 @@ def test_the_last_coordination_erases_nothing(world, client_of, at):
 def test_erasing_nothing_states_nothing(world, client_of, at):
     client_of(None).post(link("erase_data", at), {"sure": "on"})
 
-    assert not Entry.objects.filter(type=PersonErased.name).exists()
+    assert not record.feed(type=PersonErased.name).exists()
 
 
 def test_what_the_office_must_decide_becomes_one_request_which_stays_until_it_is_answered(world, client_of, by, at):
@@ -194,7 +194,7 @@ def test_an_erasure_is_repeated_for_her_alone_also_after_the_secret_key_changed(
     Leader.objects.bulk_create(backup)
     settings.SECRET_KEY, settings.SECRET_KEY_FALLBACKS = "another", [settings.SECRET_KEY]
 
-    slots.erase_again(Entry.objects.all(), at)
+    slots.erase_again(record.feed(), at)
 
     assert list(Leader.objects.all()) == kept
 
@@ -258,4 +258,4 @@ def test_a_year_after_its_answer_a_request_names_nobody(world, by, at):
         with clock.frozen(at + timedelta(days=days)):
             tasks.clear_old_requests.call()
         assert set(RightsRequest.objects.filter(email=HERS)) == left
-    assert HERS not in json.dumps(list(Trail.objects.values_list("data", "before", "after")))
+    assert HERS not in json.dumps(list(record.trail_of(world.jurisdiction.urn).values_list("data", "before", "after")))
