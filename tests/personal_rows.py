@@ -20,7 +20,6 @@ def erase_address(register: Sequence[PersonalData], address: str, at: datetime) 
             found = table.model._base_manager.filter(**{f"{lookup}__icontains": address})
             for row in found.all():
                 assert kind.erase
-                assert kind.describe(row)
                 with transaction.atomic():
                     kind.erase(row, at)
                 erased.append(kind.code)

@@ -23,6 +23,7 @@ FIELDS = {
     "text": _("what the person wrote"),
     "file": _("attached file"),
     "reason": _("reason given to the person"),
+    "note": _("note of the report"),
 }
 
 # What the columns of the table of entries hold, as a page says it.

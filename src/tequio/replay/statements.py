@@ -32,6 +32,12 @@ SAY = """
     INSERT INTO word VALUES (?, ?, ?, ?, ?, ?) ON CONFLICT
     DO UPDATE SET hashed = excluded.hashed, value = excluded.value, idx = excluded.idx WHERE idx <= excluded.idx
 """
+# What a field of one row cites is erased: so it is in every row of that subject whose field cites the same.
+EMPTY = """
+    UPDATE word SET hashed = 0, value = '""', idx = ?5 WHERE field = ?3 AND hashed = 1 AND value <> 'null'
+    AND value = (SELECT value FROM word WHERE place = ?1 AND key = ?2 AND field = ?3)
+    AND (place, key) IN (SELECT place, key FROM thing WHERE subject = ?4)
+"""
 THINGS = "SELECT place, key, listed, idx, under, subject, cited, since, learned FROM thing WHERE place = ?1"
 ONE = THINGS + " AND key = ?2"
 LISTED = THINGS + " AND listed = 1"

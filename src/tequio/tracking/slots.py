@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from datetime import datetime
 from typing import Any
 
@@ -20,6 +20,7 @@ from tequio.files import queries as files
 from tequio.gatherings import queries as gatherings
 from tequio.jobs import queries as jobs
 from tequio.kit import clock, finding, urn
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import Field, dictionaries, in_files
 from tequio.kit.part import Part, parts
@@ -30,8 +31,9 @@ from tequio.people.queries import Ability
 from tequio.plans import queries as plans
 from tequio.plans.models import Commitment, Milestone, Party, Share
 from tequio.record import queries as record
-from tequio.record.queries import Resolved
-from tequio.tracking import exports, policies, queries
+from tequio.record.events import EntryErased
+from tequio.record.queries import Resolved, beside
+from tequio.tracking import actions, exports, policies, queries
 from tequio.tracking.crossings import queries as crossings
 from tequio.tracking.crossings.exports import CROSSING_FIELDS, FILES, crossing_table
 from tequio.tracking.crossings.queries.crossings import CROSSINGS
@@ -57,6 +59,7 @@ from tequio.tracking.queries.evidence import select_addresses
 from tequio.tracking.queries.findable import findable_evidence
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.lists import public
+from tequio.tracking.queries.notes import find_noted_change, list_cited_notes
 from tequio.tracking.queries.word_page import commitments_within, say_words_in_short, tell_word
 from tequio.tracking.vocab import LATE_UNREPORTED, STANDING_WORDS
 from tequio.web.printouts import printers
@@ -108,6 +111,9 @@ def fill() -> None:
     parts.add(lambda: PARTS)
     fill_pages()
     fill_links()
+    beside.cited.add(list_cited_notes)
+    beside.returned.add(erase_note_again)
+    people.erasers.add(erase_cited_note)
     printers.add(lambda: {"tracking:format": print_format})
     record.resolvers.add(resolve_evidence, formats.resolve_formats)
     files.visibility.add(queries.files_visible, formats.format_files_visible)
@@ -138,6 +144,21 @@ def fill() -> None:
     open_tables.add(lambda: [*OPEN_TABLES, SCORES, INDICATORS, *map(crossing_table, CROSSINGS)])
     jobs.timetables.add(tasks.timetable)
     finding.sources.add(findable_evidence, findable_evaluations)
+
+
+def erase_cited_note(event_id: str, names: Collection[str], actor: Actor, at: datetime) -> Collection[str]:
+    """Erase the note that the entry of a report cites; say whether there was one."""
+    entry = record.entry(event_id) if "note" in names else None
+    if not (change := entry and find_noted_change(entry)):
+        return ()
+    actions.erase_note(change=change, actor=actor, at=at)
+    return ("note",)
+
+
+def erase_note_again(type: str, body: dict[str, Any]) -> None:
+    """Repeat an erasure that came back after a restore: an older backup held the note still."""
+    if type == EntryErased.name:
+        erase_cited_note(body["data"]["entry"], body["data"]["names"], SYSTEM, datetime.fromisoformat(body["at"]))
 
 
 def fill_pages() -> None:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from datetime import date, datetime
 from typing import Any
 
@@ -113,6 +114,8 @@ def correct_note(*, note: Note, text: str, proof: str = "", reason: str, actor: 
     require(policies.can_correct_note(actor, note))
     if (text := _take_text(text), proof) == (note.text, note.proof):
         return note
+    if not policies.is_own_note(actor, note):
+        _check_only_cut(note, text, proof)
     note.text, note.proof, note.reason = text, proof, take_reason(reason)
     note.save()
     session = note.agreement.session
@@ -127,6 +130,17 @@ def correct_note(*, note: Note, text: str, proof: str = "", reason: str, actor: 
     )
     record(fact, actor=actor, at=at)
     return note
+
+
+def _check_only_cut(note: Note, text: str, proof: str) -> None:
+    """Refuse words that a note does not have, in that order; signs such as “[…]” may mark the gap."""
+    left = iter(re.findall(r"\w+", note.text))
+    if not all(word in left for word in re.findall(r"\w+", text)):
+        raise Refused(
+            "text", _("Another institution wrote this: you can only take words out. Write […] in their place.")
+        )
+    if proof not in ("", note.proof):
+        raise Refused("proof", _("Another institution gave this link: leave it as it is, or leave it empty."))
 
 
 def _take_text(text: str) -> str:

@@ -47,9 +47,15 @@ def can_settle_agreement(actor: Actor, agreement: Agreement, state: str) -> Deci
     return can_keep_body(actor, agreement.session.body)
 
 
+def is_own_note(actor: Actor, note: Note) -> bool:
+    """Tell whether somebody's institution wrote a note."""
+    writer = note.office.institution.current_id if note.office else None
+    return isinstance(actor, Officer) and writer == actor.institution_id
+
+
 def can_correct_note(actor: Actor, note: Note) -> Decision:
-    """Correct its words, also once the agreement is closed: the institution that wrote them, and no other."""
-    if isinstance(actor, Officer) and note.office and note.office.institution.current_id == actor.institution_id:
+    """Correct its words, also once the agreement is closed: who wrote them. The body's keeper only takes some out."""
+    if is_own_note(actor, note) or can_keep_body(actor, note.agreement.session.body):
         return YES
     return no(_("Only the institution that wrote this note can correct it."))
 

@@ -115,12 +115,17 @@ def correct_note(request: Request, public_id: str, note_id: str) -> HttpResponse
     here = queries.all_notes().filter(agreement__session__body__jurisdiction=request.jurisdiction)
     note = get_object_or_404(here, agreement__public_id=public_id, public_id=note_id)
     require(policies.can_correct_note(request.actor, note))
+    lede = _("Its earlier words are erased. The page says that it was corrected, and why.")
+    if not policies.is_own_note(request.actor, note):
+        lede = _(
+            "Take out the personal data and write […] in their place. The page says that it was corrected, and why."
+        )
     return answer_form(
         request,
         forms.NoteCorrectionForm(posted(request), note=note),
         partial(actions.correct_note, note=note),
         title=_("Correct this note"),
-        lede=_("Its earlier words are erased. The page says that it was corrected, and why."),
+        lede=lede,
         back=Link(queries.name_agreement(note.agreement), note.get_absolute_url()),
         done=_("Published: everybody can read it."),
     )
@@ -129,10 +134,11 @@ def correct_note(request: Request, public_id: str, note_id: str) -> HttpResponse
 def _tell_notes(request: Request, agreement: Any) -> dict[str, Any]:
     notes = list(queries.all_notes().filter(agreement=agreement))
     milestones = [one for one in notes if one.kind == NoteKind.MILESTONE]
+    keeps = bool(notes) and can_keep_body(request.actor, agreement.session.body)
     return {
         "milestones": sorted(milestones, key=lambda one: one.on or one.at.date()),
         "notes": [one for one in reversed(notes) if one.kind != NoteKind.MILESTONE],
-        "correctable": [one for one in notes if policies.can_correct_note(request.actor, one)],
+        "correctable": [one for one in notes if keeps or policies.is_own_note(request.actor, one)],
     }
 
 

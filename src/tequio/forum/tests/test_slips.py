@@ -156,3 +156,23 @@ def test_is_asked_before_a_called_session_is_put_off_by_months(w):
     assert (near.is_valid(), far.is_valid()) == (True, False)
     assert "90 " in far.non_field_errors()[0]
     assert SessionForm(far.data | {next(iter(far.fields)): "on"}, body=w.body, session=session).is_valid()
+
+
+def test_takes_personal_data_out_of_the_note_of_another_institution_and_adds_no_word(w):
+    writer = w.other_liaison
+    agreement = held(w, AT, responsible=writer.office.institution).agreements.get()
+    told = {"text": "Lo recibió Ana Ruiz, ayer.", "proof": "https://example.org/ana"}
+    note = followup.report_agreement(agreement=agreement, kind="progress", **told, actor=writer, at=AT)
+    address = reverse("forum:correct_note", args=[w.body.jurisdiction.slug, agreement.public_id, note.public_id])
+    keeper, why = enter(w.keeper), {"reason": "Traía un nombre."}
+    assert address in keeper.get(note.get_absolute_url()).text
+    with refused("only take words out", "text"):
+        followup.correct_note(note=note, text="No lo recibió.", **why, actor=w.keeper, at=AT)
+    with refused("leave it empty", "proof"):
+        followup.correct_note(
+            note=note, text="Lo recibió.", proof="https://example.org/b", **why, actor=w.keeper, at=AT
+        )
+    keeper.post(address, {"text": "Lo recibió […], ayer.", **why})
+    saved(note, text="Lo recibió […], ayer.", proof="", office=writer.office)
+    stated(agreement.session, "agreement-note-corrected", note=note.urn, text=hash_text("Lo recibió […], ayer."))
+    assert "Ana Ruiz" not in enter().get(note.get_absolute_url()).text

@@ -35,6 +35,8 @@ copies: Slot[[Collection[str]], Mapping[str, PublicFile]] = Slot("record.copies"
 returned: Slot[[str, dict[str, Any]], None] = Slot("record.returned")
 # Told once of all the entries that came back, when it is safe to state new facts.
 rebuilt: Slot[[QuerySet[Entry], datetime], None] = Slot("record.rebuilt")
+# Of an entry, the words that it cites by their hash and that can still be erased.
+cited: Slot[[Entry], list[Kept]] = Slot("record.cited")
 # What whoever asks may do with an entry that keeps personal values apart: words and an address.
 offered: Slot[[Actor, Entry], list[tuple[str, str]]] = Slot("record.offered")
 # Filled by the record itself, for a room that packs its own proof: the files of the offline bundle of some subjects,
@@ -74,12 +76,17 @@ def field_said(name: str) -> str:
 
 
 def kept_of(row: Entry) -> list[Kept]:
-    """Return the personal values of an entry, also the erased ones, by their names."""
+    """Return the personal values of an entry, also the erased ones, by their names; then the words that it cites."""
     event_id = str(row.event_id)
     public = {name for answer in disclosable.ask([event_id]) for name in answer.get(event_id, ())}
     return [
         Kept(one.name, one.erased_at, one.value if one.name in public else "") for one in row.withheld.order_by("name")
-    ]
+    ] + list_cited(row)
+
+
+def list_cited(row: Entry) -> list[Kept]:
+    """Return the words that an entry cites by their hash and that can still be erased."""
+    return [one for answer in cited.ask(row) for one in answer]
 
 
 def disclosures_in(public: Mapping[str, Collection[str]]) -> dict[str, list[str]]:

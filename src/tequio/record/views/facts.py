@@ -98,7 +98,7 @@ def entry(request: HttpRequest, event_id: UUID) -> HttpResponse:
         has_withheld=has_withheld,
         withheld=queries.withheld_in(row) if has_withheld else 0,
         erasures=beside.erasures_of(row) if has_withheld else [],
-        offers=_offers(request, row) if has_withheld else [],
+        offers=_offers(request, row, has_withheld),
         history=queries.history_url(line.subject_urn) if line.subject else "",
         leaf_url=request.build_absolute_uri(reverse("record:leaf", args=[row.event_id])),
     )
@@ -150,10 +150,12 @@ def history_ndjson(request: HttpRequest, kind: str, id: str) -> HttpResponseBase
     return _stream_lines(exports.ndjson(queries.entries_of(urn)), "application/x-ndjson", f"{kind}-{id}.ndjson")
 
 
-def _offers(request: HttpRequest, row: Entry) -> list[tuple[str, str]]:
+def _offers(request: HttpRequest, row: Entry, has_withheld: bool) -> list[tuple[str, str]]:
     """Return what whoever asks may do with the personal values of an entry."""
     actor = getattr(request, "actor", None)
-    return [one for answer in beside.offered.ask(actor, row) for one in answer] if actor else []
+    if not actor or not (has_withheld or (not actor.is_visitor and beside.list_cited(row))):
+        return []
+    return [one for answer in beside.offered.ask(actor, row) for one in answer]
 
 
 def _feed_form(request: HttpRequest) -> FeedForm:

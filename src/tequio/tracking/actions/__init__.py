@@ -22,5 +22,5 @@ from tequio.tracking.actions.periods import (
     lay_periods,
     send_report,
 )
-from tequio.tracking.actions.statuses import report_prior_status, report_status
+from tequio.tracking.actions.statuses import erase_note, report_prior_status, report_status
 from tequio.tracking.actions.together import Attachment, Rehearsed, Report, RowsRefused, report_statuses

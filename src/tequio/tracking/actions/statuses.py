@@ -15,12 +15,13 @@ from tequio.kit.actor import Actor
 from tequio.kit.canonical import hash_text
 from tequio.kit.days import write_day
 from tequio.kit.policy import Refused, require
+from tequio.people.policies import can_erase_entry
 from tequio.plans.models import Milestone
-from tequio.record.actions import record
+from tequio.record.actions import audit, record
 from tequio.tracking import policies, progress, queries
 from tequio.tracking.actions import _telling
-from tequio.tracking.events import DatedStatusReported, StatusReported
-from tequio.tracking.models import Standing
+from tequio.tracking.events import DatedStatusReported, NoteErased, StatusReported
+from tequio.tracking.models import Standing, StatusChange
 from tequio.tracking.vocab import NEEDS_REASON, Cause, Status
 
 
@@ -90,6 +91,16 @@ def report_prior_status(
     day = _choose_day(standing, was, finished_on, at) if standing.is_claim else None
     _save_report(standing, was, day, begins=False, actor=actor, at=at)
     return standing
+
+
+@transaction.atomic
+def erase_note(*, change: StatusChange, actor: Actor, at: datetime) -> None:
+    """Erase the note of a report from every milestone of its commitment that shows those words."""
+    commitment = _telling.lock_milestone(change.milestone).commitment
+    require(can_erase_entry(actor, commitment.plan.jurisdiction))
+    for model in (StatusChange, Standing):
+        model.objects.filter(milestone__commitment=commitment, note=change.note).update(note="")
+    audit(NoteErased(tenant=commitment.plan.jurisdiction.urn, subject=commitment.urn), actor=actor, at=at)
 
 
 def _save_report(

@@ -7,6 +7,7 @@ from tequio.tracking.events.moves import (
     MoveProposed,
     MoveWithdrawn,
 )
+from tequio.tracking.events.notes import NoteErased
 from tequio.tracking.events.passing import EvidencePassedOn, WorkPassedOn
 from tequio.tracking.events.periods import (
     AnswerersChanged,

@@ -84,7 +84,7 @@ class Standing(models.Model):
 
 
 class StatusChange(models.Model):
-    """One line of a milestone's history. The office is public; the person is not. Never changed."""
+    """One line of a milestone's history. The office is public; the person is not. Only its note is erased."""
 
     milestone = models.ForeignKey(Milestone, on_delete=models.PROTECT, related_name="status_changes")
     # Its place, said again here so that what moved last in a place is one step away however much moved.
