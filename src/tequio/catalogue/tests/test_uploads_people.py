@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from pathlib import Path
 from typing import Any
 
 import pytest
 
+from tequio.catalogue.demo.requests import write_requests
 from tequio.catalogue.tests.test_uploads_report import AT, check, post, publish, read_page, read_stored, world
 from tequio.catalogue.tests.worlds_checking import check_here, make_curp
 from tequio.catalogue.uploads import actions
@@ -54,6 +56,12 @@ def test_what_was_promised_of_a_coarser_table_is_what_is_left(world: Any) -> Non
     assert set(read_stored(publish(world, upload))["parquet"]) == {
         (band, sex, 2024) for band in ("20 a 29", "30 a 39", "40 a 49") for sex in "HM"
     }
+
+
+def test_the_requests_of_the_demo_single_nobody_out(world: Any, tmp_path: Path) -> None:
+    write_requests(tmp_path / "solicitudes.csv", rows=3_000)
+
+    assert check(world, (tmp_path / "solicitudes.csv").read_bytes()).report["suspects"] == []
 
 
 def test_one_reason_keeps_the_combination_and_nothing_else(world: Any) -> None:

@@ -57,7 +57,7 @@ _MEASURE = (
     r"\b(total|numero|num|nro|no|n|id|folio|clave|cve|codigo|nivel|grado|dia|mes|semana|hora|minuto|monto|importe|costo"
     r"|precio|sueldo|pago|valor|value|count|cantidad|porcentaje|pct|tasa|indice|avance|meta|calificacion|puntaje|score"
     r"|peso|talla|km|temperatura|humedad|duracion|tiempo|cupo|aforo|asistencia|poblacion|pob|matricula|frecuencia"
-    r"|entidad|ent|estado|municipio|mun|distrito|seccion|[a-z]{3,}[aeo]s|[12][0-9]{3})\b"
+    r"|entidad|ent|estado|municipio|mun|distrito|seccion|[a-z]{2,}[aeo]s|[12][0-9]{3})\b"
 )
 _SEX = r"\b(sexo|genero|sex|gender)\b|^sexo"
 _POSTAL = r"\b(cp|c p|codigo postal)\b"
@@ -148,13 +148,14 @@ def _read_age(plain: str, cells: Sequence[str]) -> Trait | None:
 
 
 def _are_ages(cells: Sequence[str]) -> bool:
-    """Tell ages from counts, which are mostly small, and from the numbers of rows, which follow one another."""
+    """Tell ages from counts, which are mostly small, from days, and from the numbers of rows."""
     ages = [int(found[1]) for one in cells if (found := _WHOLE_AGE.fullmatch(one)) and int(found[1]) <= _OLDEST]
     different = set(ages)
     if len(ages) < 0.95 * len(cells) or len(different) < _LEAST_AGES:
         return False
     is_serial = len(different) == len(ages) > 0.8 * (max(ages) - min(ages))
-    return not is_serial and 12 <= median(ages) <= 80 and sum(one <= 2 for one in ages) <= 0.15 * len(ages)
+    are_days = min(ages) <= 5 and max(ages) <= 31
+    return not is_serial and not are_days and 12 <= median(ages) <= 80 and sum(one <= 2 for one in ages) <= 0.15 * len(ages)
 
 
 def _are_births(plain: str, cells: Sequence[str]) -> bool:

@@ -41,7 +41,7 @@ def submit_archive(
     refused: list[tuple[str, object]] = []
     title, said = text.tidy(said["title"]), dict(said)
     for one in members:
-        name = f" ({Truncator(one.name).chars(TITLE_LENGTH // 3)})" if title and len(members) > 1 else ""
+        name = f" ({Truncator(str(one.name)).chars(TITLE_LENGTH // 3)})" if title and len(members) > 1 else ""
         own = {"upload": one, "title": Truncator(title).chars(TITLE_LENGTH - len(name)) + name}
         try:
             pieces.append(submit(**said | own, actor=actor, at=at))

@@ -90,6 +90,8 @@ def test_people_are_found_under_any_headings(header: str, makers: Sequence[Make]
     [
         ("fecha,municipio,sexo,atendidos", (DAY, TOWN, SEX, AGE)),
         ("a,b,c,d", (DAY, TOWN, SEX, few)),
+        ("fecha,municipio,sexo,días de respuesta", (DAY, TOWN, SEX, AGE)),
+        ("fecha,municipio,sexo,espera", (DAY, TOWN, SEX, between(3, 30))),
         ("edad,sexo,municipio,fecha,casos", (AGE, SEX, TOWN, DAY, few)),
         ("edad,sexo,municipio,fecha de corte", (AGE, SEX, TOWN, any_of("2024-03-31", "2024-06-30"))),
         ("contrato,plazo,colonia,firma", (between(1, 999), between(12, 60, "{} años"), any_of("Centro", "Sur"), DAY)),
