@@ -155,7 +155,12 @@ def _are_ages(cells: Sequence[str]) -> bool:
         return False
     is_serial = len(different) == len(ages) > 0.8 * (max(ages) - min(ages))
     are_days = min(ages) <= 5 and max(ages) <= 31
-    return not is_serial and not are_days and 12 <= median(ages) <= 80 and sum(one <= 2 for one in ages) <= 0.15 * len(ages)
+    return (
+        not is_serial
+        and not are_days
+        and 12 <= median(ages) <= 80
+        and sum(one <= 2 for one in ages) <= 0.15 * len(ages)
+    )
 
 
 def _are_births(plain: str, cells: Sequence[str]) -> bool:
