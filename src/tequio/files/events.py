@@ -59,6 +59,15 @@ class SharingDecided(Trace):
     public_sha256: str
 
 
+class ScansRead(Trace):
+    """A machine read the pages of a file, to propose black boxes. What it read is kept nowhere."""
+
+    name = "files.scans-read"
+    sentence = _("%(actor)s looked for personal data in the pages of a file")
+
+    hints: int
+
+
 class FileForgotten(Trace):
     """A file was erased because whoever it came from asked for it."""
 

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+from collections import Counter
+from collections.abc import Iterable
 from typing import Any
 
 from django.db import models
@@ -18,6 +20,7 @@ from tequio.files.vocab import (
     Cause,
     Consent,
     Licence,
+    Reading,
     Sharing,
 )
 from tequio.kit import ids
@@ -65,6 +68,8 @@ class File(models.Model):
     is_private = models.BooleanField(default=False)
     # The columns that the public copy goes without, by sheet.
     left_out = models.JSONField(default=dict, blank=True)
+    # The black boxes that it has, by page: left, top, right and bottom, in thousandths.
+    boxes = models.JSONField(default=dict, blank=True)
     # Which version of the cleaner made the public copy, and when an older copy was made again.
     cleaner = models.PositiveSmallIntegerField(default=0)
     cleaned_at = models.DateTimeField(null=True, blank=True)
@@ -109,6 +114,11 @@ class File(models.Model):
         return self.public_copy.media_type.startswith("image/")
 
     @property
+    def has_pages(self) -> bool:
+        """Whether any part of it can be blacked out, and not only the pictures pasted in it."""
+        return self.is_picture or self.public_copy.media_type == "application/pdf"
+
+    @property
     def columns_left_out(self) -> list[str]:
         """Name the columns that the public copy goes without, each once."""
         return list(dict.fromkeys(column for columns in self.left_out.values() for column in columns))
@@ -131,6 +141,11 @@ class Screening(models.Model):
     scans = models.JSONField(null=True, blank=True)
     # What its reviewer answered on seeing them.
     shows_personal_data = models.BooleanField(null=True, blank=True)
+    # Where a machine suspects personal data, by page: dictionaries of kind and box. And how much it could read.
+    hints = models.JSONField(default=dict, blank=True)
+    reading = models.CharField(max_length=5, choices=Reading.choices, blank=True, default="")
+    # The boxes that its reviewer has drawn; the public copy has them once she says so.
+    boxes = models.JSONField(default=dict, blank=True)
     # Empty until somebody decided.
     sharing = models.CharField(max_length=5, choices=Sharing.choices, blank=True)
     reason = models.TextField(blank=True)
@@ -160,12 +175,12 @@ class Screening(models.Model):
     @property
     def withholds_scans(self) -> bool:
         """Whether its scans or photos are a reason to keep it private."""
-        return bool(self.scans) and self.shows_personal_data is not False
+        return bool(self.scans) if self.shows_personal_data is None else self.shows_personal_data
 
     @property
     def has_findings(self) -> bool:
         """Whether there is something to tell to whoever answers for the file."""
-        return bool(self.cause or self.found or self.scans or self.file.is_unclean)
+        return bool(self.cause or self.found or self.scans or self.boxes or self.file.is_unclean)
 
     @property
     def is_grave(self) -> bool:
@@ -176,6 +191,17 @@ class Screening(models.Model):
     def findings(self) -> list[str]:
         """Say what was found where, one sentence for each."""
         return [_describe_finding(one) for one in self.found]
+
+    @property
+    def suspicions(self) -> list[str]:
+        """Say what a machine seemed to read in its scans."""
+        return describe_hints(hint for page in self.scans or () for hint in self.hints.get(page, ()))
+
+
+def describe_hints(hints: Iterable[dict[str, Any]]) -> list[str]:
+    """Say how many of some hints are of each kind."""
+    counts = Counter(one["kind"] for one in hints)
+    return [_describe_finding({"kind": kind, "count": count}) for kind, count in counts.items()]
 
 
 def _describe_finding(one: dict[str, Any]) -> str:

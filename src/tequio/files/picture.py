@@ -2,19 +2,25 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache
 from io import BytesIO
 
+import pikepdf
 from PIL import Image
 
 from tequio.files import queries
 from tequio.files.models import Blob, File
+from tequio.files.publiccopy.blackout import black_out_picture
 from tequio.files.screening.scans import FORMATS
+from tequio.kit.policy import Refused
 from tequio.paper.package import Package, Unreadable
 from tequio.paper.pdfpage import render_page
+from tequio.paper.pdfs.boxes import Box, paint_pages
 
 SIDE = 2000  # pixels: a letter sheet at 180 dpi
 LOGO_BOX, LOGO_BYTES = (224, 80), 4000  # twice what the header shows, and its share of a first visit
+_UNPAINTED = (OSError, ValueError, SyntaxError, EOFError, Unreadable, Image.DecompressionBombError)
 
 
 @lru_cache(maxsize=256)  # by the blob's hash
@@ -42,11 +48,38 @@ def _convert_to_colour(picture: Image.Image) -> Image.Image:
 def render_scan(file: File, scan: str) -> bytes | None:
     """Return one of `Screening.scans` as it stands in the public copy; None if it cannot be painted."""
     try:
-        with Image.open(BytesIO(_read_scan(file, scan)), formats=FORMATS) as picture:
-            picture.thumbnail((SIDE, SIDE))
-            layer = _convert_to_colour(picture)
-    except (OSError, ValueError, SyntaxError, EOFError, Unreadable, Image.DecompressionBombError):
+        return _write_jpeg(_read_scan(file, scan))
+    except _UNPAINTED:
         return None
+
+
+def list_pages(file: File) -> list[str]:
+    """Return where a file can be blacked out: every page of a PDF, else its scans and photos."""
+    if file.public_copy.media_type != "application/pdf":
+        return ["1"] if file.is_picture else queries.list_scans(file)
+    try:
+        with queries.hold_path(file.public_copy) as path, pikepdf.open(path) as pdf:
+            return [str(number) for number in range(1, len(pdf.pages) + 1)]
+    except (FileNotFoundError, pikepdf.PikepdfError):
+        return []
+
+
+def render_boxed(file: File, page: str, boxes: Sequence[Box]) -> bytes | None:
+    """Return a page as a copy with those black boxes shows it; None if it cannot be painted."""
+    try:
+        copy = queries.read_unboxed(file)
+        if file.public_copy.media_type == "application/pdf":
+            return paint_pages(copy, {int(page): boxes})[int(page)][0]
+        whole = copy if file.is_picture else Package(copy).read(page)
+        return _write_jpeg(black_out_picture(whole, boxes) if boxes else whole)
+    except (*_UNPAINTED, Refused):
+        return None
+
+
+def _write_jpeg(content: bytes) -> bytes:
+    with Image.open(BytesIO(content), formats=FORMATS) as picture:
+        picture.thumbnail((SIDE, SIDE))
+        layer = _convert_to_colour(picture)
     sheet, written = Image.new("RGB", layer.size, "silver"), BytesIO()  # shows black ink and white ink
     sheet.paste(layer, mask=layer)
     sheet.save(written, "JPEG", quality=80)

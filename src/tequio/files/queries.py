@@ -5,16 +5,16 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Iterable, Mapping
 from contextlib import AbstractContextManager
 from dataclasses import dataclass
-from datetime import timedelta
+from datetime import datetime, timedelta
 from functools import partial
 from pathlib import Path
-from typing import BinaryIO
+from typing import Any, BinaryIO
 
 from django.core import signing
 from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
 from django.db.models import ManyToOneRel, Q
 
-from tequio.files import screening, storage
+from tequio.files import publiccopy, screening, storage
 from tequio.files.archives import is_archive as is_archive
 from tequio.files.archives import read_archive as read_archive
 from tequio.files.archives import refuse_members as refuse_members
@@ -22,7 +22,9 @@ from tequio.files.examination import examine_ahead as examine_ahead
 from tequio.files.examination import examine_first as examine_first
 from tequio.files.examination import shrink_picture as shrink_picture
 from tequio.files.models import Blob, File, Screening
+from tequio.files.publiccopy.blackout import Boxes
 from tequio.files.screening.finding import WHOLE, Screened
+from tequio.files.screening.hints import is_covered
 from tequio.files.screening.scans import find_scans
 from tequio.files.sniff import BY_MEDIA_TYPE, KINDS, names
 from tequio.files.storage import send_ahead as send_ahead
@@ -88,6 +90,8 @@ judges: Slot[[Collection[int], Actor], Collection[int]] = Slot("files.judges")
 uses: Slot[[Collection[int]], Mapping[int, Use]] = Slot("files.uses")
 # Which files were announced as a list of people: they begin private, whatever is found in them.
 people_lists: Slot[[Collection[int]], Collection[int]] = Slot("files.people_lists")
+# Told when parts of a public copy were blacked out: a room erases what it made from the old one.
+blacked_out: Slot[[File, datetime], None] = Slot("files.blacked_out")
 
 
 def visible(pks: Collection[int], actor: Actor) -> set[int]:
@@ -147,6 +151,34 @@ def list_unanswered_scans(file: File | None) -> list[str]:
     kept = getattr(file, "screening", None)
     is_settled = kept and (kept.sharing or kept.shows_personal_data is not None)
     return [] if file is None or is_settled else list_scans(file)
+
+
+def read_unboxed(file: File) -> bytes:
+    """Return the public copy of a file as it is without black boxes. Raises Refused and FileNotFoundError."""
+    if not file.boxes and (file.cleaner == publiccopy.CLEANER or file.is_unclean):
+        with open(file.public_copy) as copy:
+            return copy.read()
+    with hold_path(file.original) as path, path.open("rb") as original:
+        return publiccopy.make(BY_MEDIA_TYPE[file.original.media_type], original, file.left_out)
+
+
+def list_open_hints(kept: Screening, boxes: Boxes, page: str) -> list[dict[str, Any]]:
+    """Return the hints of a page that some boxes leave in sight."""
+    return [one for one in kept.hints.get(page, ()) if not is_covered(one["box"], boxes.get(page, ()))]
+
+
+def needs_reason(kept: Screening, boxes: Boxes) -> bool:
+    """Tell whether a copy with some boxes may still hold what kept its file private, or what a machine suspects."""
+    return kept.cause not in ("", Cause.PICTURED) or any(list_open_hints(kept, boxes, page) for page in kept.hints)
+
+
+def list_twins(file: File, actor: Actor) -> list[File]:
+    """Return the other files, not private, that were handed in with the same bytes and that an actor reviews."""
+    found = File.objects.filter(original=file.original_id, is_private=False, screening__isnull=False).exclude(
+        pk=file.pk
+    )
+    mine = judged(pks, actor) if (pks := [one.pk for one in found]) else set()
+    return [one for one in found if one.pk in mine]
 
 
 def undecided(actor: Actor) -> list[File]:

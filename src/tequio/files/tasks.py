@@ -12,13 +12,16 @@ from django.db.models import Q, QuerySet
 from tequio.files import actions, publiccopy, queries, screening, sniff, storage
 from tequio.files.models import Blob, File
 from tequio.files.screening.finding import WHOLE
-from tequio.files.vocab import Cause
-from tequio.jobs.actions import job
+from tequio.files.screening.hints import Hinted, find_hints
+from tequio.files.vocab import Cause, Reading
+from tequio.jobs.actions import give_way, job
 from tequio.jobs.queries import Appointment
 from tequio.jobs.vocab import every
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused
+from tequio.paper.package import Unreadable
+from tequio.paper.pdfs.reader import find_tesseract
 
 log = logging.getLogger("tequio.files")
 
@@ -74,6 +77,39 @@ def screen_stored_file(file: File, at: datetime) -> None:
 
 
 @job()
+def read_scans() -> None:
+    """Propose black boxes for the files that were searched: some each time, newest first."""
+    began = monotonic()
+    tesseract = (find_tesseract() or "") if files_to_read(has_tesseract=True).exists() else ""
+    for file in files_to_read(has_tesseract=bool(tesseract))[:AT_ONCE]:
+        read_stored_scans(file, tesseract, now())
+        give_way()
+        if monotonic() - began > LONGEST:
+            break
+
+
+def files_to_read(*, has_tesseract: bool) -> QuerySet[File]:
+    """Return the files with scans, and the PDFs with findings, that no machine has read as well as it can now."""
+    has_scans = Q(screening__scans__0__isnull=False)
+    has_findings = Q(screening__found__0__isnull=False, public_copy__media_type="application/pdf")
+    unread = Q(screening__reading__in=["", Reading.TEXT] if has_tesseract else [""], screening__rules=screening.RULES)
+    found = File.objects.filter(unread, has_scans | has_findings).exclude(screening__cause=Cause.WAITING)
+    return found.select_related("original", "public_copy", "screening").order_by("-pk")
+
+
+def read_stored_scans(file: File, tesseract: str, at: datetime) -> None:
+    """Read one file, outside any transaction: it may take minutes."""
+    scans = file.screening.scans or []
+    typed = [str(one["page"]) for one in file.screening.found if "page" in one and file.has_pages]
+    try:
+        hinted = find_hints(queries.read_unboxed(file), {one: one in scans for one in typed + scans}, tesseract)
+    except (FileNotFoundError, Refused, Unreadable):
+        hinted = Hinted({}, is_whole=False)
+    reading = Reading.TEXT if scans and not tesseract else Reading.WHOLE if hinted.is_whole else Reading.PART
+    actions.keep_hints(file=file, hinted=hinted, reading=reading, actor=SYSTEM, at=at)
+
+
+@job()
 def renew_copies() -> None:
     """Make the public copies again that an older cleaner made, as after an upgrade: some each time, newest first."""
     began = monotonic()
@@ -93,7 +129,7 @@ def renew_stored_copy(file: File, at: datetime) -> None:
     """Make one public copy again, outside any transaction: it may take a minute."""
     try:
         with storage.hold_path(file.original_id) as path, path.open("rb") as original:
-            copy = publiccopy.make(sniff.BY_MEDIA_TYPE[file.original.media_type], original, file.left_out)
+            copy = publiccopy.make(sniff.BY_MEDIA_TYPE[file.original.media_type], original, file.left_out, file.boxes)
     except Refused as refusal:
         if _is_passing(refusal.__cause__):
             log.warning("the public copy of file %s is made again later", file.public_id, exc_info=refusal)
@@ -115,5 +151,6 @@ def timetable() -> Sequence[Appointment]:
     return [
         Appointment(sweep, every(minutes=60)),
         Appointment(screen_stored, every(minutes=1)),
+        Appointment(read_scans, every(minutes=1)),
         Appointment(renew_copies, every(minutes=1)),
     ]

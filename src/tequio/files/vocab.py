@@ -82,6 +82,7 @@ class Cause(models.TextChoices):
 
     PERSONAL = "personal", _("It holds personal data.")
     PEOPLE = "people", _("It was announced as a list of people.")
+    PICTURED = "pictured", _("Its pictures seem to show personal data.")
     WAITING = "waiting", _("It is large. Its search for personal data ends in a few minutes.")
     TOO_LARGE = "too-large", _("It is too large to be searched for personal data. Divide it in parts, or read it all.")
     UNREAD = "unread", _("It could not be searched for personal data: a part of it cannot be read.")
@@ -92,7 +93,20 @@ class Sharing(models.TextChoices):
 
     WHOLE = "whole", _("Everybody may read it all")
     PART = "part", _("Everybody may read it without those columns")
+    BLACK = "black", _("Everybody may read it without what was blacked out")
     NONE = "none", _("Nobody else reads it")
+
+
+class Reading(models.TextChoices):
+    """How much of a file a machine has read, to propose black boxes. Empty until it tries."""
+
+    WHOLE = "whole", _("The machine has read this file.")
+    TEXT = "text", _("This site does not read pictures, so it proposes nothing in them.")
+    PART = "part", _("The machine could not read all the pages of this file.")
+
+
+# The grid over a page, by which a box is told without a pointer; and how many boxes a page takes.
+ROWS, COLUMNS, MOST_BOXES = 40, 20, 400
 
 
 # What was found, as the plural that a list says. Kinds that are not here are "other personal data".

@@ -100,7 +100,7 @@ def _blank_bytes(rows: Rows) -> None:
         if row["is_private"] and key not in cited:
             del rows["files.file"][key]
         elif row["is_private"]:
-            row |= {"public_copy": row["original"], "left_out": {}}
+            row |= {"public_copy": row["original"], "left_out": {}, "boxes": {}}
         elif key not in cited:
             row["original"] = row["public_copy"]
     datasets = {key for key, row in rows["catalogue.dataset"].items() if row["state"] == "published"}

@@ -8,7 +8,7 @@ from typing import BinaryIO
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.publiccopy import office, pdf, picture, table
+from tequio.files.publiccopy import blackout, office, pdf, picture, table
 from tequio.files.screening.finding import Screened
 from tequio.files.sniff import Kind
 from tequio.files.vocab import Cause
@@ -31,13 +31,18 @@ def make_screened(kind: Kind, file: BinaryIO, found: Screened) -> tuple[Screened
     return found, make(kind, file)
 
 
-def make(kind: Kind, file: BinaryIO, left_out: Mapping[str, Sequence[str]] | None = None) -> bytes:
+def make(
+    kind: Kind, file: BinaryIO, left_out: Mapping[str, Sequence[str]] | None = None, boxes: blackout.Boxes | None = None
+) -> bytes:
     """Return the bytes of the public copy; raise Refused if it cannot be made safe.
 
-    `left_out` (`File.left_out`) names the columns that a table goes without, by sheet.
+    `left_out` (`File.left_out`) names the columns that a table goes without, by sheet; `boxes` (`File.boxes`) what
+    is blacked out.
     """
     file.seek(0)
     try:
+        if boxes:
+            return blackout.black_out(make(kind, file, left_out), boxes)
         if left_out:
             return table.without_columns(kind, file, left_out)
         if kind.family == "text":

@@ -68,7 +68,7 @@ _EMPTY = {"docProps/app.xml": _EMPTY_APP, "docProps/custom.xml": _EMPTY_CUSTOM}
 
 def clean(file: BinaryIO) -> bytes:
     """Return the document without authors, companies, printers, templates, signatures or places of pictures."""
-    return _pack_parts(_clean_parts(zips.entries(file)))
+    return pack_parts(_clean_parts(zips.entries(file)))
 
 
 def _clean_parts(parts: dict[str, bytes]) -> dict[str, bytes]:
@@ -91,7 +91,7 @@ def _clean_part(name: str, content: bytes, names: set[str]) -> bytes:
     if name in _EMPTY:
         return _EMPTY[name]
     if content[:4] == b"PK\x03\x04":  # a workbook behind a chart
-        return _pack_parts(_clean_parts(zips.entries(io.BytesIO(content))))
+        return pack_parts(_clean_parts(zips.entries(io.BytesIO(content))))
     if name.lower().endswith(_WRITTEN):
         editor = _editor_of(name)
         hidden = _hide_names(_edit_xml(content, editor) if editor else content, names)
@@ -227,7 +227,8 @@ def _parse_xml(content: bytes) -> Any:
     return etree.fromstring(content, etree.XMLParser(resolve_entities=False, no_network=True, load_dtd=False))
 
 
-def _pack_parts(parts: dict[str, bytes]) -> bytes:
+def pack_parts(parts: dict[str, bytes]) -> bytes:
+    """Return the parts of a document as its file."""
     out = io.BytesIO()
     with zipfile.ZipFile(out, "w", zipfile.ZIP_DEFLATED) as container:
         for name, content in parts.items():

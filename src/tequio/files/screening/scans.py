@@ -35,12 +35,13 @@ def find_scans(kind: Kind, content: bytes, *, is_scan: bool | None = None) -> li
     if kind.family == "picture":
         return ["1"]
     try:
-        return list(_find_pages(content, bool(is_scan)) if kind.family == "pdf" else _find_parts(content))
+        return list(_find_pages(content, bool(is_scan)) if kind.family == "pdf" else find_parts(content))
     except Exception:  # parsers of hostile bytes fail in ways that no list of exceptions holds
         return ["1"]
 
 
-def _find_parts(content: bytes) -> Iterator[str]:
+def find_parts(content: bytes) -> Iterator[str]:
+    """Yield the names of the pictures in an office file that are large enough to hold data."""
     package = Package(content)
     for name in filter(_PICTURE.search, package.names):
         try:

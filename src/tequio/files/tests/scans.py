@@ -1,15 +1,18 @@
-"""Invented scans, as scanners, telephones and word processors wrap them. Each shows a black block on white."""
+"""Invented scans, as scanners, telephones and word processors wrap them. Most show a black block on white."""
 
 from __future__ import annotations
 
 from collections.abc import Callable
 from io import BytesIO
+from zipfile import ZipFile
 
 import docx
+import font_source_sans_pro
 import openpyxl
 import pikepdf
+import pypdfium2
 from openpyxl.drawing.image import Image as SheetImage
-from PIL import Image
+from PIL import Image, ImageChops, ImageDraw, ImageFont
 
 from tequio.files.tests import makers, people
 
@@ -60,6 +63,48 @@ def paste_in_xlsx() -> bytes:
     return save(book)
 
 
+def write(*lines: str, dpi: int = 150, skew: float = 0, font: str = "SourceSansPro") -> Image.Image:
+    """Return a letter sheet with black lines of text. What stands after a TAB is red, so that tests can find it."""
+    sheet = Image.new("RGB", (int(8.5 * dpi), 11 * dpi), "white")
+    pen, face = ImageDraw.Draw(sheet), ImageFont.truetype(font_source_sans_pro.font_files_ttf[font], dpi / 6)
+    for row, line in enumerate(lines):
+        for column, text in enumerate(line.split("\t")):
+            pen.text(((0.7 + 2.3 * column) * dpi, (1.5 + row / 2) * dpi), text, "#b00000" if column else "black", face)
+    return sheet.rotate(skew, Image.Resampling.BICUBIC, expand=True, fillcolor="white")
+
+
+def encode(picture: Image.Image, format: str = "PDF", **options: object) -> bytes:
+    picture.save(held := BytesIO(), format, **options)
+    return held.getvalue()
+
+
+def find_red(picture: Image.Image) -> tuple[int, int, int, int] | None:
+    red, green, _blue = picture.convert("RGB").split()
+    return ImageChops.subtract(red, green).point(lambda more: 255 * (more > 70)).getbbox()
+
+
+def list_pictures(content: bytes) -> list[Image.Image]:
+    """Return every picture in a file, drawn or not, and the pages of a PDF as a reader shows them."""
+    if content.startswith(b"PK"):
+        with ZipFile(BytesIO(content)) as package:
+            return [Image.open(package.open(name)) for name in package.namelist() if "/media/" in name]
+    if not content.startswith(b"%PDF"):
+        return [Image.open(BytesIO(content))]
+    with pikepdf.open(BytesIO(content)) as pdf:
+        found = [one for one in pdf.objects if isinstance(one, pikepdf.Stream) and one.get("/Subtype") == "/Image"]
+        held = [pikepdf.PdfImage(one).as_pil_image() for one in found]
+    return [*(page.render().to_pil().copy() for page in pypdfium2.PdfDocument(content)), *held]
+
+
+def has_red(content: bytes) -> bool:
+    return any(map(find_red, list_pictures(content)))
+
+
+LISTED = (
+    "Taller con vecinos de la colonia, lista de quienes vinieron",
+    "Rosa Inventada Luna\tIELR800101MDFNNS09\t55 0000 0101",
+    "Juan Ficticio Sol\tFISJ750505HDFCLN02\t(81) 0000-0102",
+)
 SCANS: dict[str, Callable[[], bytes]] = {
     "scan.pdf": lambda: draw("PDF"),
     "fax.pdf": lambda: draw("PDF", "1"),

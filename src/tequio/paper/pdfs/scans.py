@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+import cmath
+import math
 import re
 import subprocess
 import tempfile
@@ -28,6 +30,7 @@ _BULLETS = ("e", "»", "*", "+", "«", ".", "o", "=", "e.", "»e", "©", "°")  
 # Its Spanish has no @, and a mail that does not look like one would not be kept private.
 _MAIL = re.compile(r"([a-z\d])(?:\([A-Za-z\d)]?|[A-Z©&€])(?=[a-z][\w.-]*\.(?:go[bv]|com|org|edu|net|[a-z]{2})\b)")
 _BOLDER = 1.16
+_LETTER = 792  # points: a picture is taken for a sheet so long
 
 
 class _Line(NamedTuple):
@@ -264,3 +267,33 @@ def _weigh_strokes(ink: Image.Image, box: Area) -> float:
     word = ink.crop((int(box.left) - 1, int(box.top), int(box.right) + 1, int(box.bottom) + 1))
     outline = ImageStat.Stat(ImageChops.difference(word, ImageChops.offset(word, 1, 0))).sum[0]
     return ImageStat.Stat(word).sum[0] / (outline or 1)
+
+
+def locate_words(picture: Image.Image, tesseract: str) -> list[list[tuple[str, Area]]]:
+    """Return the lines of a grey picture, doubtful ones too: each word with its place in the picture as it lies."""
+    ink = _lift_ink(picture)[0]
+    confidence, lines = _locate_turned(ink, 0, tesseract)
+    for quarters in (1, 3, 2) if looks_written(picture) else ():
+        if confidence < _SURE:
+            turned = _locate_turned(ink, quarters, tesseract)
+            confidence, lines = turned if turned[0] > confidence else (confidence, lines)
+    return lines
+
+
+def _locate_turned(ink: Image.Image, quarters: int, tesseract: str) -> tuple[float, list[list[tuple[str, Area]]]]:
+    """Read a picture that is turned and straightened, without its rules; return how sure Tesseract is, and lines."""
+    degrees = 90 * quarters + _find_slant(ink.rotate(90 * quarters, expand=True))
+    upright, scale = ink.rotate(degrees, Image.Resampling.BICUBIC, expand=True), max(ink.size) / _LETTER
+    walls = _find_strokes(upright.transpose(Image.Transpose.TRANSPOSE), scale)
+    for one in _find_strokes(upright, scale) + [Area(top, left, bottom, right) for left, top, right, bottom in walls]:
+        ImageDraw.Draw(upright).rectangle((one.left - 1, one.top - 1, one.right, one.bottom), fill=0)
+
+    def turn_back(box: Area) -> Area:
+        corners = (complex(x, y) - complex(*upright.size) / 2 for x in box[::2] for y in box[1::2])
+        points = [one * cmath.rect(1, math.radians(degrees)) + complex(*ink.size) / 2 for one in corners]
+        across, down = [one.real for one in points], [one.imag for one in points]
+        return Area(min(across), min(down), max(across), max(down))
+
+    lines = [one.words for one in _recognise([(upright, 0, 0)], _BLOCK, scale, tesseract)]
+    sure = [confidence for line in lines for text, confidence, box in line if len(text) > 2 and box.width > box.height]
+    return sum(sure) / (len(sure) + 1), [[(text, turn_back(box)) for text, _, box in line] for line in lines]

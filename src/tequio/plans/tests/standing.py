@@ -42,7 +42,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     )
     actions.confirm_document(document=world.written, plan=world.draft_plan, **by)
     original = makers.upload("plan.pdf", people.pdf("Un plan que nadie ve"))
-    actions.attach_original(plan=world.draft_plan, upload=original, **by)
+    world.original = actions.attach_original(plan=world.draft_plan, upload=original, **by)
     _add_pdfs(world, at)
     _add_axes(world, at)
     _change_text(world, at)

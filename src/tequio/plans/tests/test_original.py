@@ -4,21 +4,25 @@ from __future__ import annotations
 
 import json
 from datetime import datetime
+from io import BytesIO
 from types import SimpleNamespace
+from urllib.parse import urlencode
 
 import pytest
 import typst
 from django.test import Client
 from django.urls import reverse
+from lxml import html
 
 from tequio.files import actions as files
 from tequio.files import queries as stored
 from tequio.files.models import Blob, File
-from tequio.files.tasks import screen_stored_file
+from tequio.files.tasks import read_scans, screen_stored_file
 from tequio.files.tests import makers, people, scans
 from tequio.jobs import worker
 from tequio.kit import clock
 from tequio.kit.policy import Denied, Refused
+from tequio.paper.pdf import read_pages
 from tequio.plans import actions
 from tequio.plans.models import ActionPlan, ImportedDocument
 from tequio.plans.tests import worlds
@@ -87,6 +91,26 @@ def test_is_held_back_while_it_holds_personal_data_and_the_coordination_is_told_
         assert Client().get(file.get_absolute_url()).status_code == 403
     assert stored.undecided(world.coordination) == [file]
     assert not stored.known([file.pk], world.liaison)
+
+
+def test_its_contact_persons_are_blacked_out_and_its_other_pages_stay_text(
+    world: SimpleNamespace, at: datetime
+) -> None:
+    source = b'Compromisos #pagebreak() Enlace: #text(red, "rosa@example.org"), tel. #text(red, "55 0000 0101")'
+    file, client = attach(world, at, typst.compile(source), "Faltaba."), sign_in(world)
+    read_scans.call()
+    overview, second = (
+        reverse("files:blackout", args=[file.public_id]),
+        reverse("files:boxes", args=[file.public_id, 2]),
+    )
+    assert overview in client.get(reverse("plans:original", args=["nl", world.plan.public_id])).text
+
+    for address, more in ((second, []), (overview, [("is_checked", "on")])):
+        shown = html.fromstring(client.get(address).text).xpath("//main//form")[0].form_values()
+        client.post(address, urlencode(shown + more), content_type="application/x-www-form-urlencoded")
+
+    copy = b"".join(Client().get(file.get_absolute_url()).streaming_content)
+    assert ([page.strip() for page in read_pages(BytesIO(copy))], scans.has_red(copy)) == (["Compromisos", ""], False)
 
 
 def test_waits_for_somebody_to_look_at_its_scanned_pages(world: SimpleNamespace, at: datetime) -> None:

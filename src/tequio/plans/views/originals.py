@@ -38,7 +38,7 @@ def show_original(request: Request, public_id: str) -> HttpResponse:
         title=_("Attach the original PDF to the plan"),
         lede=_(
             "People download it from the plan's page, once that is public. It is searched for personal data, "
-            "but nothing is blacked out: the names, mails and telephones of officials stay in it."
+            "and you can black out what must not be public, such as the mails and telephones of contact persons."
         ),
         button=_("Attach it"),
         back=back,

@@ -60,6 +60,15 @@ class PictureErased(Fact):
     picture: str
 
 
+class PreviewErased(Trace):
+    """The small copy of a picture was erased, because parts of the picture were blacked out."""
+
+    name = "training.preview-erased"
+    sentence = _("The small copy of a picture was erased.")
+
+    picture: str
+
+
 class PictureErasedAgain(Trace):
     """An older backup brought back a picture that had been taken down."""
 

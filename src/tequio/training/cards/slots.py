@@ -10,7 +10,7 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.queries.citing import citers
-from tequio.files.queries import Use, judges, uses, visibility
+from tequio.files.queries import Use, blacked_out, judges, uses, visibility
 from tequio.gatherings.queries import REPORT, Panel, manages
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.paper.writing import Block, Heading, Paragraph
@@ -34,6 +34,7 @@ def fill() -> None:
     citers.add(queries.cite_dataset)
     visibility.add(queries.show_picture_files)
     judges.add(_find_judged)
+    blacked_out.add(lambda file, at: actions.erase_preview(file=file, actor=SYSTEM, at=at))
     uses.add(_find_uses)
     returned.add(repeat_taking_down)
 

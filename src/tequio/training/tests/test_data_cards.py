@@ -16,7 +16,9 @@ from tequio.catalogue.actions import withdraw_version
 from tequio.catalogue.erasure.actions import erase_version
 from tequio.catalogue.tests import worlds as catalogue
 from tequio.files import queries as files
+from tequio.files.actions import publish_blackout
 from tequio.files.models import File
+from tequio.files.tests import makers, scans
 from tequio.gatherings.tests.worlds_forum import browser
 from tequio.kit import clock
 from tequio.kit.policy import Refused
@@ -150,6 +152,19 @@ def test_a_picture_and_its_small_copy_wait_for_the_answer(
     assert [client.head(one.get_absolute_url()).status_code for one in (picture.file, picture.preview)] == statuses
     assert (picture.alt in client.get(world.classroom.address("gallery")).text) == (answer == "no")
     assert picture.alt in browser(world.coordination).get(world.classroom.address("gallery")).text
+
+
+@pytest.mark.slow
+def test_the_small_copy_of_a_blacked_out_picture_is_erased(world: Any, at: datetime, client: Client) -> None:
+    picture = show_picture(world, at, upload=makers.upload("foto.png", scans.encode(scans.write(*scans.LISTED), "PNG")))
+    old = picture.preview
+
+    publish_blackout(file=picture.file, boxes={"1": [[300, 150, 1000, 275]]}, reason="", **world.by)
+
+    picture.refresh_from_db()
+    assert not scans.has_red(b"".join(client.get(picture.preview.get_absolute_url()).streaming_content))
+    assert client.get(old.get_absolute_url()).status_code == 404
+    assert not files.named_bytes([old.original_id, old.public_copy_id])
 
 
 @pytest.mark.postgres

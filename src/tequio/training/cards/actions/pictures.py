@@ -94,6 +94,19 @@ def erase_picture_again(*, public_id: str, actor: Actor, at: datetime) -> None:
     audit(events.PictureErasedAgain(**name_workshop(found.workshop), picture=public_id), actor=actor, at=at)
 
 
+@transaction.atomic
+def erase_preview(*, file: File, actor: Actor, at: datetime) -> None:
+    """Erase the small copy of a picture that was blacked out: the gallery shows the picture itself."""
+    if (found := GalleryPicture.objects.filter(file=file).exclude(preview=file).first()) is None:
+        return
+    require(can_manage_workshop(actor, found.workshop))
+    old, found.preview = found.preview, file
+    found.save(update_fields=["preview"])
+    files.forget_file(file=old, tenant=found.workshop.jurisdiction.urn, actor=actor, at=at)
+    files.drop_bytes(hashes={old.original_id, old.public_copy_id}, actor=actor, at=at)
+    audit(events.PreviewErased(**name_workshop(found.workshop), picture=found.public_id), actor=actor, at=at)
+
+
 def _tell_picture(picture: GalleryPicture) -> events.PicturePublished:
     return events.PicturePublished(
         **name_workshop(picture.workshop), picture=picture.public_id, consent=picture.consent

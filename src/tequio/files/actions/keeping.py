@@ -4,9 +4,8 @@ from __future__ import annotations
 
 from collections.abc import Collection
 from dataclasses import replace
-from datetime import UTC, date, datetime, timedelta
+from datetime import date, datetime, timedelta
 from pathlib import Path
-from typing import Any
 
 from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
@@ -14,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext
 
 from tequio.files import policies, publiccopy, queries, screening, sniff, storage
+from tequio.files.actions._copies import lock_file, name_file, place_blob, remove_unclaimed, share_copy
 from tequio.files.events import (
     BytesDropped,
     BytesKept,
@@ -32,7 +32,7 @@ from tequio.files.sniff import names
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Cause, Consent, Licence, Sharing
 from tequio.kit import ids, text
 from tequio.kit.actor import Actor
-from tequio.kit.locking import lock_row, reload_row
+from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.record import queries as record
 from tequio.record.actions import audit, forget_traces
@@ -74,7 +74,7 @@ def keep_file(
         found = replace(seen.found, cause=seen.found.cause or Cause.PEOPLE) if lists_people else seen.found
         copy.write(seen.copy)
         # Bytes first, then rows: a crash or a failed transaction leaves bytes without a row, swept after a day.
-        original, public = _place_blob(received, kind), _place_blob(copy, kind.copy_kind)
+        original, public = place_blob(received, kind), place_blob(copy, kind.copy_kind)
     scans = seen.scans if is_scan is None else find_scans(kind, seen.copy, is_scan=is_scan)
     file = File.objects.create(
         public_id=ids.public_id(),
@@ -159,19 +159,9 @@ def drop_bytes(*, hashes: Collection[str], actor: Actor, at: datetime) -> None:
     if not spare:
         return
     Blob.objects.filter(pk__in=spare).delete()
-    transaction.on_commit(lambda: _remove_unclaimed(spare), robust=True)
+    transaction.on_commit(lambda: remove_unclaimed(spare), robust=True)
     trace = BytesDropped(tenant=record.urn("site", record.site()), subject=actor.handle, count=len(spare))
     audit(trace, actor=actor, at=at)
-
-
-def _remove_unclaimed(hashes: Collection[str]) -> None:
-    """Remove bytes under a row of our own: whoever keeps the same ones meanwhile has it first, or waits for it."""
-    for sha256 in hashes:
-        with transaction.atomic():
-            claim, is_ours = Blob.objects.get_or_create(sha256=sha256, defaults={"size": 1})
-            if is_ours:
-                storage.remove([sha256], placed_before=datetime.max.replace(tzinfo=UTC))
-                claim.delete()
 
 
 @transaction.atomic
@@ -199,12 +189,14 @@ def keep_screening(
     `copy` is the new public copy, if it goes without other columns than the stored one.
     """
     require(policies.can_screen_file(actor))
-    file = _lock_file(file)
+    file = lock_file(file)
+    if not found.cause and Screening.objects.filter(file=file, cause=Cause.PICTURED).exists():
+        found = replace(found, cause=Cause.PICTURED)
     kept = _save_screening(file, found, queries.list_scans(file), at=at)
     if not kept.sharing:
         is_held = kept.withholds_scans and queries.is_unpublished(file)
-        _share_copy(file, copy, is_private=bool(found.cause) or is_held, left_out=found.left_out)
-    trace = FileScreened(**_about(file, tenant), cause=found.cause, public_sha256=file.public_copy_id)
+        share_copy(file, copy, is_private=bool(found.cause) or is_held, left_out=found.left_out)
+    trace = FileScreened(**name_file(file, tenant), cause=found.cause, public_sha256=file.public_copy_id)
     audit(trace, actor=actor, at=at)
     return file
 
@@ -216,19 +208,19 @@ def decide_sharing(*, file: File, sharing: str, reason: str, actor: Actor, at: d
     """
     require(policies.can_decide_sharing(actor, file))
     file = reload_row(File.objects.select_related("original"), file.pk)
-    before = file.left_out, _choose_left_out(file, sharing, reason)
-    copy = _copy_without(file, before[1])
+    before = file.left_out, _choose_left_out(file, sharing, reason), file.boxes
+    copy = _copy_without(file, before[1], sharing)
     storage.send_bytes_ahead(copy or b"")
     with transaction.atomic():
-        file = _lock_file(file)
+        file = lock_file(file)
         require(policies.can_decide_sharing(actor, file))
         left_out = _choose_left_out(file, sharing, reason)
-        if (file.left_out, left_out) != before:
-            copy = _copy_without(file, left_out)
+        if (file.left_out, left_out, file.boxes) != before:
+            copy = _copy_without(file, left_out, sharing)
         decided = {"sharing": sharing, "reason": text.tidy(reason), "office": actor.handle, "decided_at": at}
         Screening.objects.filter(file=file).update(**decided)
-        _share_copy(file, copy, is_private=sharing == Sharing.NONE, left_out=left_out)
-        trace = SharingDecided(**_about(file, tenant), sharing=sharing, public_sha256=file.public_copy_id)
+        share_copy(file, copy, is_private=sharing == Sharing.NONE, left_out=left_out)
+        trace = SharingDecided(**name_file(file, tenant), sharing=sharing, public_sha256=file.public_copy_id)
         audit(trace, actor=actor, at=at)
     return file
 
@@ -236,7 +228,7 @@ def decide_sharing(*, file: File, sharing: str, reason: str, actor: Actor, at: d
 def _choose_left_out(file: File, sharing: str, reason: str) -> dict[str, list[str]]:
     """Return the columns that a decision leaves out. Raises Refused if it cannot be taken."""
     kept = Screening.objects.get(file=file)
-    if sharing not in Sharing.values or (sharing == Sharing.PART and not kept.left_out):
+    if sharing not in (Sharing.WHOLE, Sharing.NONE) and not (sharing == Sharing.PART and kept.left_out):
         raise Refused("sharing", _("Choose who may read it."))
     if file.is_unclean and sharing != Sharing.NONE:
         raise Refused(
@@ -251,8 +243,8 @@ def _choose_left_out(file: File, sharing: str, reason: str) -> dict[str, list[st
     return dict({Sharing.WHOLE: {}, Sharing.PART: kept.left_out}.get(Sharing(sharing), file.left_out))
 
 
-def _copy_without(file: File, left_out: dict[str, list[str]]) -> bytes | None:
-    if left_out == file.left_out:
+def _copy_without(file: File, left_out: dict[str, list[str]], sharing: str) -> bytes | None:
+    if left_out == file.left_out and (not file.boxes or sharing == Sharing.NONE):
         return None
     with storage.hold_path(file.original_id) as path, path.open("rb") as original:
         return publiccopy.make(sniff.BY_MEDIA_TYPE[file.original.media_type], original, left_out)
@@ -264,7 +256,7 @@ def review_scans(*, file: File, shows_personal_data: bool | None, actor: Actor, 
 
     A no overrules neither what the search found nor an earlier decision: that takes `decide_sharing`, and a reason.
     """
-    file = _lock_file(file)
+    file = lock_file(file)
     require(policies.can_decide_sharing(actor, file))
     if not (shows_personal_data or queries.list_unanswered_scans(file)):
         return file
@@ -273,9 +265,9 @@ def review_scans(*, file: File, shows_personal_data: bool | None, actor: Actor, 
     kept.scans, kept.shows_personal_data, kept.office, kept.decided_at = scans, shows_personal_data, actor.handle, at
     kept.sharing, kept.reason = Sharing.NONE if shows_personal_data else "", ""
     kept.save()
-    _share_copy(file, None, is_private=bool(kept.cause) or shows_personal_data is not False, left_out=file.left_out)
+    share_copy(file, None, is_private=bool(kept.cause) or shows_personal_data is not False, left_out=file.left_out)
     sharing = Sharing.NONE if file.is_private else Sharing.PART if file.left_out else Sharing.WHOLE
-    trace = SharingDecided(**_about(file, tenant), sharing=sharing.value, public_sha256=file.public_copy_id)
+    trace = SharingDecided(**name_file(file, tenant), sharing=sharing.value, public_sha256=file.public_copy_id)
     audit(trace, actor=actor, at=at)
     return file
 
@@ -285,11 +277,11 @@ def renew_copy(*, file: File, copy: bytes | None, actor: Actor, at: datetime, te
     """Put a public copy that was cleaned better in the place of the stored one.
 
     Without a `copy`, the stored one cannot be cleaned: everybody else stops reading it, and it stands on the desk of
-    whoever reviews the file. Changes nothing if somebody decided meanwhile which columns it goes without.
+    whoever reviews the file. Changes nothing if somebody decided meanwhile which columns or parts it goes without.
     """
     require(policies.can_renew_copy(actor))
-    found = _lock_file(file)
-    if found.left_out != file.left_out:
+    found = lock_file(file)
+    if (found.left_out, found.boxes) != (file.left_out, file.boxes):
         return
     kept = Screening.objects.filter(file=found).first()
     is_private, old = found.is_private, found.public_copy_id
@@ -299,19 +291,11 @@ def renew_copy(*, file: File, copy: bytes | None, actor: Actor, at: datetime, te
     elif found.is_unclean:
         found.is_unclean = False
         is_private = kept is not None and (bool(kept.cause) or kept.withholds_scans or kept.sharing == Sharing.NONE)
-    _share_copy(found, copy, is_private=is_private, left_out=found.left_out)
+    share_copy(found, copy, is_private=is_private, left_out=found.left_out, boxes=found.boxes)
     found.cleaner, found.cleaned_at = publiccopy.CLEANER, found.cleaned_at if found.public_copy_id == old else at
     found.save(update_fields=["cleaner", "cleaned_at", "is_unclean"])
-    trace = CopyRenewed(**_about(found, tenant), public_sha256=found.public_copy_id, is_unclean=found.is_unclean)
+    trace = CopyRenewed(**name_file(found, tenant), public_sha256=found.public_copy_id, is_unclean=found.is_unclean)
     audit(trace, actor=actor, at=at)
-
-
-def _lock_file(file: File) -> File:
-    return lock_row(File.objects.select_related("original"), file.pk)
-
-
-def _about(file: File, tenant: str) -> dict[str, Any]:
-    return {"tenant": tenant or record.urn("site", record.site()), "subject": record.urn("file", file.public_id)}
 
 
 def _save_screening(file: File, found: Screened, scans: list[str], *, at: datetime) -> Screening:
@@ -320,20 +304,6 @@ def _save_screening(file: File, found: Screened, scans: list[str], *, at: dateti
         file=file, defaults={"rules": screening.RULES, "scans": scans, **said}
     )
     return kept
-
-
-def _share_copy(file: File, copy: bytes | None, *, is_private: bool, left_out: dict[str, list[str]]) -> None:
-    """Set whether everybody may read a file's public copy; a copy that is replaced is erased."""
-    old = file.public_copy_id
-    if copy is not None:
-        with storage.incoming() as incoming:
-            incoming.write(copy)
-            file.public_copy = _place_blob(incoming, sniff.BY_MEDIA_TYPE[file.original.media_type].copy_kind)
-            file.cleaner, file.is_unclean = publiccopy.CLEANER, False
-    file.is_private, file.left_out = is_private or file.is_unclean, left_out
-    file.save(update_fields=["is_private", "left_out", "public_copy", "cleaner", "is_unclean"])
-    if old != file.public_copy_id and not queries.named_bytes([old]):
-        Blob.objects.filter(pk=old).delete()
 
 
 def _check_description(*, title: str, credit: str, licence: str, dated_on: date | None, at: datetime) -> None:
@@ -356,11 +326,3 @@ def _check_description(*, title: str, credit: str, licence: str, dated_on: date 
 def _check_consent(consent: str) -> None:
     if consent not in Consent.values:
         raise Refused("consent", _("Say whether the people in the picture agreed. If they did not, leave it out."))
-
-
-def _place_blob(incoming: storage.Incoming, kind: sniff.Kind) -> Blob:
-    incoming.place()
-    blob, _made = Blob.objects.get_or_create(
-        sha256=incoming.sha256, defaults={"size": incoming.size, "media_type": kind.media_type}
-    )
-    return blob
