@@ -115,11 +115,9 @@ def _write_value(value: Any) -> str:
         return write_moment(value)
     if isinstance(value, date):
         return write_day(value)
-    if isinstance(value, dict):
-        return "; ".join(f"{name}: {_write_value(one)}" for name, one in value.items())
-    if isinstance(value, list):
-        return "; ".join(map(_write_value, value))
-    return str(value)
+    if isinstance(value, list) and all(isinstance(one, str) for one in value):
+        return "; ".join(value)
+    return _("It stands in your download.") if isinstance(value, dict | list) else str(value)
 
 
 def write_json(person: Person, sheets: Iterable[Sheet]) -> str:

@@ -12,7 +12,7 @@ from tequio.people.models import Jurisdiction
 from tequio.people.queries import places
 from tequio.people.rights.vocab import ANSWER_DAYS, EFFECT_DAYS, TEXT_LENGTH, Outcome, Right
 from tequio.web.fields import DayInput, NumberField
-from tequio.web.forms import RefusableForm, TrappedForm, ValuesForm
+from tequio.web.forms import PublicForm, RefusableForm, TrappedForm, ValuesForm
 
 
 def _text_field(label: Any, help_text: Any) -> forms.CharField:
@@ -31,8 +31,11 @@ class AddressForm(TrappedForm):
     )
 
 
-class CorrectionForm(ValuesForm):
+class CorrectionForm(ValuesForm, PublicForm):
     """The columns of an item that its owner may retype."""
+
+    UNSCREENED = ("contact",)
+    SHOWS_SAVED = True
 
     def __init__(self, data: Any, *, kind: PersonalData, row: Any) -> None:
         super().__init__(data, initial={name: getattr(row, name) for name in kind.correctable})

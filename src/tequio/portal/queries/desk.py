@@ -23,6 +23,7 @@ DRAFT = "draft"
 # The words of the kinds that rooms use; another kind is shown as it is written.
 KINDS: dict[str, Any] = {
     "sign-off": _("Legal sign-off"),
+    "rights": _("Requests about personal data"),
     "milestone": _("Milestones"),
     "unreported": _("Nobody has reported"),
     "nobody": _("Nobody can report"),
