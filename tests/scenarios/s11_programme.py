@@ -192,7 +192,7 @@ def form_team(world: SimpleNamespace, visit: Visit) -> Any:
         public = read(world.open(team))
         assert [one in public for one in ("Cartógrafa", "Datos del agua", "Fundadora")] == [True, True, False]
         agenda = press(world.open(site, world.remote), "Ver horarios libres").url
-        send(press(afar, "09:00–18:00"), ends="11:00", people=2, needs="Subtítulos")
+        send(press(afar, "09:00–18:00"), ends="11:00", people=2, needs="Subtítulos", needs_consent=True)
         assert LINK in read(afar)
         assert "11:00–18:00" in read(world.open(agenda))
         world.check(agenda)

@@ -171,7 +171,7 @@ def invite_the_guests(world: SimpleNamespace, workshop: Workshop) -> None:
     send(page)
     phone = follow_mail(world, "invitamos")
     assert phone.input_value("main [name=name]") == GUEST
-    send(phone, needs="Rampa")
+    send(phone, needs="Rampa", needs_consent=True)
     world.door_code = phone.locator(".figure-value code").inner_text()
     with transaction.atomic():
         seating = workshop.gathering.seating

@@ -26,7 +26,7 @@ _PEOPLE = {
     "sector": ["citizens"] * 6 + ["students", "students", "civil-society", ""],
     "sex": ["women"] * 6 + ["men"] * 3 + [""],
     "municipality": ["Monterrey"] * 5 + ["Guadalupe", "Guadalupe", "Apodaca", "García", ""],
-    "groups": [""] * 5 + ["older-persons"],
+    "sensitive_groups": [""] * 5 + ["older-persons"],
 }
 
 
@@ -34,7 +34,8 @@ def tell_call(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any])
     """Write a questionnaire and the call that asks with it, and publish both."""
     place = plan.jurisdiction
     settings = {"title": told["title"], "purpose": told["purpose"], "audience": "anybody", "asks_profile": True}
-    settings |= {"shows_results": True, "retention_days": told.get("retention_days", MOST_RETENTION)}
+    settings |= {"asks_groups": True, "shows_results": True}
+    settings |= {"retention_days": told.get("retention_days", MOST_RETENTION)}
     sections = [{"title": "Lo que opinas", "questions": told["questions"]}]
     values = {name: told[name] for name in ("title", "purpose", "audience", "channels", "directions", "invited")} | {
         "questionnaire": asking.open_questionnaire(jurisdiction=place, values=settings, sections=sections, **who),
@@ -54,7 +55,8 @@ def tell_answers(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, An
         for text in [*words, *[""] * (count - len(words))]:
             given = {"tema": asking.Given(choices=[option]), "necesidad": asking.Given(text=text)}
             profile = {trait: lot.choice(codes) for trait, codes in _PEOPLE.items()}
-            asking.enter_response(version=version, given=given, channel=told["channel"], profile=profile, **who)
+            said = {"given": given, "profile": profile, "sensitive": profile | {"sensitive_consent": True}}
+            asking.enter_response(version=version, channel=told["channel"], **said, **who)
 
 
 def tell_duplicate(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:

@@ -14,6 +14,7 @@ from django.utils.translation import pgettext_lazy
 from tequio.consultations import queries
 from tequio.consultations.models import Consultation, Need
 from tequio.consultations.vocab import (
+    ANNOUNCED,
     COUNTED,
     LONGEST_QUOTATION,
     LONGEST_TEXT,
@@ -24,6 +25,7 @@ from tequio.consultations.vocab import (
 )
 from tequio.kit.text import matches_search
 from tequio.people.models import Jurisdiction
+from tequio.people.queries import ask_to_switch_groups
 from tequio.questionnaires.models import Answer
 from tequio.questionnaires.vocab import CHOICES, TEXTS
 from tequio.web.fields import DayInput, NumberField, list_box
@@ -61,6 +63,7 @@ class CallForm(RefusableForm):
         required=False,
     )
     takes_proposals = forms.BooleanField(label=_("People can make proposals and support them"), required=False)
+    asks_groups = ask_to_switch_groups()
     channels = forms.MultipleChoiceField(
         label=_("Channels"), choices=Channel.choices, widget=forms.CheckboxSelectMultiple, initial=[Channel.WEB]
     )
@@ -85,11 +88,12 @@ class CallForm(RefusableForm):
         super().__init__(data, initial={name: getattr(call, name) for name in self.base_fields} if call else None)
         fields: dict[str, Any] = self.fields
         fields["questionnaire"].queryset = queries.offer_questionnaires(jurisdiction, call)
+        fields["asks_groups"].label = _("Ask whoever proposes or supports whether they belong to a priority group")
         fields["population"].queryset = jurisdiction.populations.all()
         if call:
             fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=call.revision)
         if call and call.is_public:
-            for name in ("opens_on", "closes_on", "questionnaire", "takes_proposals"):
+            for name in ANNOUNCED:
                 del fields[name]
             fields["reason"] = reason_field()
 

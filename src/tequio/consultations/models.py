@@ -47,6 +47,7 @@ class Consultation(Publishable):
         Questionnaire, on_delete=models.SET_NULL, null=True, blank=True, related_name="consultation"
     )
     takes_proposals = models.BooleanField(default=False)
+    asks_groups = models.BooleanField(default=False)  # of whoever proposes or supports; sensitive, so counted apart
     population = models.ForeignKey(Population, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     invited = models.PositiveIntegerField(null=True, blank=True)
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)

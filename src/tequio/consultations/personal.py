@@ -15,6 +15,8 @@ from tequio.consultations.selection.models import Dossier
 from tequio.contributions.vocab import AUTHOR_ADDRESSES
 from tequio.kit.actor import SYSTEM
 from tequio.kit.personal import PersonalData, Table
+from tequio.people.models import SensitiveCount
+from tequio.people.vocab import BATCH_WAITS_FOR
 
 REGISTER = (
     PersonalData(
@@ -32,9 +34,27 @@ REGISTER = (
         ),
         public=_("Only sums."),
         stays=_("Your email does not lead to it: take your support back where you gave it."),
-        tables=(Table(Participant, internal=("key", "sector", "sex", "municipality", "groups")),),
+        tables=(Table(Participant, internal=("key", "sector", "sex", "municipality")),),
         part="consultations",
         routes=("consultations:proposal", "consultations:propose"),
+    ),
+    PersonalData(
+        code="sensitive-counts",
+        name=_("Counts of sensitive answers"),
+        whose=_("Whoever expressly consents, where an event, a questionnaire or a consultation asks."),
+        what=_(
+            "Sensitive answers, such as indigenous origin, disability or HIV. They are added to a count, apart from "
+            "your name, your email and your other answers."
+        ),
+        purpose=_("To know who was heard, and who was missing."),
+        period=format_lazy(
+            _("The counts stay. Answers that are too few to count are erased {days} days after the last one."),
+            days=BATCH_WAITS_FOR.days,
+        ),
+        public=_("Only sums."),
+        stays=_("Nothing says which answer was yours, so it cannot be taken out of the count."),
+        tables=(Table(SensitiveCount, internal=("subject", "question", "counts", "batch")),),
+        is_sensitive=True,
     ),
     PersonalData(
         code="dossiers",

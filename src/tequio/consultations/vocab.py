@@ -68,3 +68,6 @@ MOST_NEEDS = 120
 MOST_QUOTATIONS = 30
 MOST_DAYS = 731  # from the first day of a call to its last
 CODED_AT_ONCE = 20  # open answers on one page
+
+# What a public call keeps as it was announced.
+ANNOUNCED = ("opens_on", "closes_on", "questionnaire", "takes_proposals", "asks_groups")

@@ -244,6 +244,11 @@ def can_keep_populations(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
     return _allow_coordination(actor, jurisdiction)
 
 
+def can_count_sensitive(actor: Actor) -> Decision:
+    """The site itself: no trace of a count may name anybody."""
+    return can_sweep_directories(actor)
+
+
 def can_moderate_organisations(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
     """Its coordination: what enters the published mapping."""
     return _allow_coordination(actor, jurisdiction)

@@ -36,10 +36,11 @@ def sweep_directories() -> None:
 
 @job()
 def forget_what_ended() -> None:
-    """Delete sessions, counters, invitations and unproven accounts whose time is over."""
+    """Delete sessions, counters, invitations, unproven accounts and uncounted sensitive answers whose time is over."""
     SessionStore.clear_expired()
     sweep_counters()
     actions.sweep_accounts(actor=SYSTEM, at=now())
+    actions.forget_sensitive(actor=SYSTEM, at=now())
 
 
 @job()

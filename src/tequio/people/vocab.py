@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, timedelta
 from enum import StrEnum
 
 from django.db import models
@@ -142,7 +142,7 @@ class PriorityGroup(models.TextChoices):
 
 
 class Trait(models.TextChoices):
-    """C15: by what those who were heard are counted. Each is a column of `Profile`."""
+    """C15: by what those who were heard are counted. Each but the groups is a column of `Profile`."""
 
     SECTOR = "sector", _("Sector")
     SEX = "sex", _("Sex")
@@ -151,6 +151,10 @@ class Trait(models.TextChoices):
 
 
 PASSWORD_HELP = _("Twelve characters or more; not one that many people use, nor like your e-mail.")
+# How the fields of sensitive answers begin, and the box without which none is taken.
+SENSITIVE, SENSITIVE_CONSENT = "sensitive_", "sensitive_consent"
+BATCH_WAITS_FOR = timedelta(days=30)  # sensitive answers that are too few to count, for the next person
+PROFILE = (Trait.SECTOR.value, Trait.SEX.value, Trait.MUNICIPALITY.value)
 ELSEWHERE = "elsewhere"  # a municipality that no population lists
 MOST_MUNICIPALITIES = 2500  # the country has fewer
 MOST_POPULATION = 2_000_000_000

@@ -27,7 +27,7 @@ QUESTION_FIELDS = (
 )
 # Left out where they are empty, so that what the first release published keeps its bytes.
 LATER_SECTION_FIELDS = ("shown_if", "translations")
-LATER_QUESTION_FIELDS = ("rows", "translations")
+LATER_QUESTION_FIELDS = ("rows", "translations", "is_sensitive")
 
 
 def version_document(version: Version, sections: Iterable[Section]) -> dict[str, Any]:

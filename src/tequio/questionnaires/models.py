@@ -51,6 +51,7 @@ class Questionnaire(models.Model):
     naming = models.CharField(max_length=10, choices=Naming.choices, default=Naming.ANONYMOUS)
     # Whether people are asked what they choose to say of themselves, and against whom that is held.
     asks_profile = models.BooleanField(default=False)
+    asks_groups = models.BooleanField(default=False)
     population = models.ForeignKey(Population, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     # Whether everybody reads the sums of what people answered.
     shows_results = models.BooleanField(default=False)
@@ -105,9 +106,7 @@ class Version(Publishable):
 
     class Meta:
         ordering = ["-number"]
-        constraints = [
-            models.UniqueConstraint(fields=["questionnaire", "number"], name="questionnaires_version_once"),
-        ]
+        constraints = [models.UniqueConstraint(fields=["questionnaire", "number"], name="questionnaires_version_once")]
 
     def __str__(self) -> str:
         said = _("Version %(n)s of %(title)s") % {"n": self.number, "title": self.questionnaire}
@@ -159,6 +158,7 @@ class Question(models.Model):
     text = models.TextField(_("question"))
     help = models.TextField(_("help"), blank=True)
     is_required = models.BooleanField(_("an answer is needed"), default=False)
+    is_sensitive = models.BooleanField(default=False)  # asked last, with consent, and only counted: it has no Answer
     # Of texts: NFC code points, a line break as one. Empty: the usual one of its kind.
     max_length = models.PositiveIntegerField(_("most characters"), null=True, blank=True)
     # Of numbers and amounts. A scale goes from `minimum` to `maximum`; a ranking has `maximum` places.

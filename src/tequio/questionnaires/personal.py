@@ -38,7 +38,7 @@ REGISTER = (
             Table(
                 Response,
                 {"name": _("Name"), "language": _("Language")},
-                internal=("token_hash", "fingerprint", "sha256", "sector", "sex", "municipality", "groups"),
+                internal=("token_hash", "fingerprint", "sha256", "sector", "sex", "municipality"),
             ),
             Table(Answer, internal=("text", "choices", "url", "file"), parent="response"),
         ),

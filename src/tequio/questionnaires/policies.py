@@ -178,6 +178,11 @@ def require_sound(
     sections = queries.sections_of(version)
     known = {one.code: one for section in sections for one in section.questions.all()}
     left = [one for one in conditions.list_parts(one for one in sections if one != without) if one != without]
+    apart = {one.code for one in left if isinstance(one, Question) and one.is_sensitive}
+    for part in (one for one in left if one.shown_if):
+        if getattr(part, "is_sensitive", False) or apart & {leaf["code"] for leaf in conditions.leaves(part.shown_if)}:
+            said = _("The condition of “%(part)s” cannot be on a sensitive question, nor depend on one.")
+            raise Refused(None, said % {"part": shorten_quote(part)})
     if fault := conditions.find_fault(left):
         changed = {before.code: before} if before else {}
         field = {Trouble.KIND: "kind", Trouble.VALUE: "options"}.get(fault.trouble)

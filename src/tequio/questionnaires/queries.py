@@ -11,17 +11,20 @@ from typing import Any
 
 from django.db.models import Case, Count, F, IntegerField, OuterRef, Prefetch, Q, QuerySet, Subquery, Sum, When
 from django.db.models.functions import Coalesce
+from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret, urn
 from tequio.kit.actor import Actor
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST
+from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
-from tequio.people.queries import Officer, institution_and_merged
+from tequio.people.queries import GROUPS_QUESTION, Officer, SensitiveQuestion, institution_and_merged
 from tequio.people.vocab import COORDINATION
 from tequio.questionnaires import checks, conditions, document
+from tequio.questionnaires.languages import Speaker
 from tequio.questionnaires.models import Answer, Question, Questionnaire, Response, Rules, Section, Version
-from tequio.questionnaires.vocab import SECONDS, USUAL_SECONDS, ResponseState, State
+from tequio.questionnaires.vocab import SECONDS, SENSITIVE_WORDS, USUAL_SECONDS, Audience, Kind, ResponseState, State
 from tequio.record.queries import Resolved
 
 CORRECTED = Q(merged_into__corrects=F("pk"))  # a response that was merged into its own correction, so no duplicate
@@ -152,6 +155,41 @@ def group_by_heading(sections: Iterable[Section]) -> list[tuple[str, list[Sectio
 def questions_of(version: Version) -> list[Question]:
     """Return the questions of a version, in order."""
     return list(version.questions.select_related("section").order_by("section__order", "section", "order", "pk"))
+
+
+def list_sensitive(
+    questionnaire: Questionnaire, questions: Iterable[Question], speaker: Speaker | None = None
+) -> list[SensitiveQuestion]:
+    """Return what a questionnaire only counts of people: their groups, and those of some questions that say so."""
+    say = (speaker or Speaker()).say
+    own = [
+        SensitiveQuestion(
+            f"own.{one.code}",
+            say(one, "text").text,
+            {code: say(one, "options", code).text for code in one.offered},
+            one.kind == Kind.MULTIPLE,
+            say(one, "help").text,
+        )
+        for one in questions
+        if one.is_sensitive
+    ]
+    return own + [GROUPS_QUESTION] * questionnaire.asks_groups if questionnaire.audience == Audience.ANYBODY else []
+
+
+def warn_of_sensitive(version: Version, questions: Iterable[Question] | None = None) -> list[str]:
+    """Return a warning for each question to people whose words touch on something sensitive, and is not marked so."""
+    if version.questionnaire.audience != Audience.ANYBODY:
+        return []
+    said = _(
+        "“%(question)s” may ask for sensitive personal data. If it is about whoever answers, edit it and mark it as "
+        "sensitive: otherwise it is asked without consent, and kept with their other answers."
+    )
+    return [
+        said % {"question": one.text[:200]}
+        for one in (questions_of(version) if questions is None else questions)
+        if not one.is_sensitive
+        and SENSITIVE_WORDS.search(fold(" ".join([one.text, *one.labels.values(), *one.row_labels.values()])))
+    ]
 
 
 def answers_of(response: Response) -> list[Answer]:

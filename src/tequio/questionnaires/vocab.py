@@ -151,3 +151,14 @@ POINT = re.compile(r"(-?[0-9]{1,2}\.[0-9]+) (-?[0-9]{1,3}\.[0-9]+)")
 def fill_placeholders(text: str, bindings: Mapping[str, str]) -> str:
     """Fill the placeholders that are bound; the rest stays as it is written, so that nobody loses it."""
     return PLACEHOLDER.sub(lambda found: str(bindings.get(found[1], found[0])), text)
+
+
+# Without accents or capitals: origin, health, beliefs, political opinions and sexual life. A hint, never a verdict.
+SENSITIVE_WORDS = re.compile(
+    r"\b(indigena|indigenous|etni[ac]|ethnic|racial|raza\b|afro|pueblos? originario|color de piel"
+    r"|discapacidad|disabilit|vih\b|hiv\b|sida\b|enfermedad|disease|padec|diabetes|cancer|embarazad|pregnan|adiccion"
+    r"|estado de salud|salud mental|mental health|genetic|religio|creencia|vot(o|aste|aria|arias) por|vote[d]? for"
+    r"|partido politico|political party|(afiliacion|preferencia|opinion) politica|sindica[lt]"
+    r"|(orientacion|preferencia|vida) sexual|sexual orientation|identidad de genero|gender identity|lgbt|transgener"
+    r"|homosexual|bisexual|lesbian|(situacion|estatus|condicion) migratori)"
+)

@@ -23,6 +23,7 @@ from tequio.files.actions import hold_upload
 from tequio.files.queries import find_held_upload
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
+from tequio.people.vocab import SENSITIVE
 from tequio.sendings.models import Sending
 from tequio.sendings.sealing import open_content, seal_content
 from tequio.sendings.vocab import BEING_DONE, FIELD, PATIENCE, RENEWED_EVERY, WAITING
@@ -34,10 +35,12 @@ _NOT_TYPED = ("csrfmiddlewaretoken", FIELD)
 def hash_content(name: str, request: HttpRequest, *, without: Sequence[str] = ()) -> str:
     """Return what tells one content of a form from another: its address, files, and fields `without` some.
 
-    A password may be among them: nobody can try one on the table without the form's name and the secret key.
+    A password may be among them: nobody can try one on the table without the form's name and the secret key. Sensitive
+    answers never are: a session keeps such a hash beside its account, and their few values are soon tried.
     """
     left_out = (*_NOT_TYPED, *without)
-    fields = [(name, values) for name, values in request.POST.lists() if name.rpartition("-")[2] not in left_out]
+    sent = ((name, values) for name, values in request.POST.lists() if SENSITIVE not in name)
+    fields = [(name, values) for name, values in sent if name.rpartition("-")[2] not in left_out]
     files = [(field, one.name, _hash_upload(one)) for field, one in _list_uploads(request)]
     content = json.dumps([request.get_full_path(), fields, files])
     return salted_hmac(f"tequio.sendings.content {name}", content, algorithm="sha256").hexdigest()

@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.consultations import events, policies, queries
 from tequio.consultations.actions._locking import lock_call, name_call, take_words
 from tequio.consultations.models import Consultation
-from tequio.consultations.vocab import LONGEST_TEXT, LONGEST_TITLE, MOST_DAYS, MOST_PEOPLE, Channel, State
+from tequio.consultations.vocab import ANNOUNCED, LONGEST_TEXT, LONGEST_TITLE, MOST_DAYS, MOST_PEOPLE, Channel, State
 from tequio.kit.actor import Actor
 from tequio.kit.days import write_day
 from tequio.kit.policy import Decision, Refused, no, require
@@ -25,7 +25,7 @@ from tequio.record.actions import record
 
 FIELDS = (
     "title", "purpose", "audience", "channels", "directions", "opens_on", "closes_on", "questionnaire",
-    "takes_proposals", "population", "invited",
+    "takes_proposals", "asks_groups", "population", "invited",
 )  # fmt: skip
 _UNFIT = _(
     "Choose one of this government's questionnaires that anybody may answer, is not closed and has no other "
@@ -54,7 +54,7 @@ class CallWorkflow(Workflow[Consultation]):
 
     def fill(self, item: Consultation, values: Mapping[str, Any], at: datetime) -> None:
         """Take any of FIELDS. A public one keeps its dates and its ways to take part."""
-        for name in ("opens_on", "closes_on", "questionnaire", "takes_proposals") if item.is_public else ():
+        for name in ANNOUNCED if item.is_public else ():
             if name in values and values[name] != getattr(item, name):
                 raise Refused(name, _("A public consultation keeps this as it was announced."))
         _fill_call(item, values)
@@ -85,7 +85,9 @@ class CallWorkflow(Workflow[Consultation]):
         if step != "publish":
             return ()
         said = _("It will be open from %(first)s to %(last)s. Any later change of these days is public.")
-        return [said % {"first": write_day(item.opens_on), "last": write_day(item.closes_on)}]
+        draft = asked.version_in_draft(item.questionnaire) if item.questionnaire else None
+        days = said % {"first": write_day(item.opens_on), "last": write_day(item.closes_on)}
+        return [*(asked.warn_of_sensitive(draft) if draft else ()), days]
 
     def prepare(self, item: Consultation, step: str, actor: Actor, at: datetime) -> None:
         """Publish its questionnaire, if that is a draft; and let what was closed early return closed."""

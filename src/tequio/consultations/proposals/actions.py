@@ -19,13 +19,15 @@ from tequio.contributions import actions as contributions
 from tequio.contributions.vocab import Kind, Purpose, Ruling
 from tequio.files.queries import examine_first
 from tequio.gatherings.models import Gathering
-from tequio.kit.actor import Actor
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.locking import lock_row, reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import length, tidy
+from tequio.people.actions import count_sensitive
 from tequio.people.models import Institution
-from tequio.people.queries import Officer, Visitor, read_profile
+from tequio.people.queries import GROUPS_QUESTION, Officer, Visitor, read_profile
 from tequio.plans.models import Commitment
+from tequio.questionnaires.queries import rules_of
 from tequio.record.actions import audit, record
 
 _TAKEN_IN = (Ruling.VIABLE, Ruling.PARTLY, Ruling.COVERED)
@@ -59,7 +61,7 @@ def submit_proposal(
     made.contribution, token = contributions.submit_contribution(
         **said, name=name, email=email, files=files, consent=consent, actor=actor, at=at
     )
-    record(_keep_proposal(made, profile), actor=actor, at=at)
+    record(_keep_proposal(made, profile, at), actor=actor, at=at)
     return made, token
 
 
@@ -90,7 +92,7 @@ def enter_proposal(
     made.contribution, token = contributions.enter_contribution(
         **said, name=name, email=email, files=files, consent=consent, actor=actor, at=at
     )
-    record(_keep_proposal(made, profile), actor=actor, at=at)
+    record(_keep_proposal(made, profile, at), actor=actor, at=at)
     return made, token
 
 
@@ -116,7 +118,7 @@ def support_proposal(
     keys = queries.support_keys(lead.consultation, supporter)
     known = Participant.objects.filter(key__in=keys)
     if is_given:
-        person = known.order_by("pk").first() or Participant.objects.create(consultation=lead.consultation, key=keys[0])
+        person = known.order_by("pk").first() or _add_participant(lead.consultation, profile, at, key=keys[0])
         known.filter(pk=person.pk).update(**{name: said for name, said in read_profile(profile or {}).items() if said})
         Support.objects.create(proposal=lead, participant=person)
         Proposal.objects.filter(pk=lead.pk).update(supports=F("supports") + 1)
@@ -235,10 +237,21 @@ def _address_words(proposal: Proposal, title: str, text: str) -> dict[str, Any]:
     return {"thing": proposal.urn, "jurisdiction": place, "kind": Kind.PROPOSAL, "text": f"{title}\n\n{text}"}
 
 
-def _keep_proposal(proposal: Proposal, profile: Mapping[str, Any] | None) -> events.ProposalMade:
+def _add_participant(
+    call: Consultation, profile: Mapping[str, Any] | None, at: datetime, key: str | None = None
+) -> Participant:
+    """Count one more person; their groups apart, if the call asks for them."""
+    if call.asks_groups:
+        place = call.jurisdiction
+        asked: dict[str, Any] = {"subject": call.urn, "questions": [GROUPS_QUESTION], "least": rules_of(place).least}
+        count_sensitive(jurisdiction=place, **asked, said=profile or {}, actor=SYSTEM, at=at)
+    return Participant.objects.create(consultation=call, key=key, **read_profile(profile or {}))
+
+
+def _keep_proposal(proposal: Proposal, profile: Mapping[str, Any] | None, at: datetime) -> events.ProposalMade:
     """Save a proposal with its words, count whoever made it, and return its fact."""
     proposal.save(update_fields=["contribution"])
-    Participant.objects.create(consultation=proposal.consultation, **read_profile(profile or {}))
+    _add_participant(proposal.consultation, profile, at)
     return events.ProposalMade(
         **_name_chain(proposal.consultation),
         proposal=proposal.urn,

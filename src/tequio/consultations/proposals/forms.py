@@ -13,7 +13,7 @@ from tequio.consultations.proposals.vocab import CHANNELS, LONGEST_TEXT, LONGEST
 from tequio.contributions.vocab import LONGEST_ANSWER, LONGEST_NAME, RULING_WORDS, RULINGS, Kind
 from tequio.files.vocab import ACCEPT, CONSENT_FIELD
 from tequio.people.models import Institution, Jurisdiction
-from tequio.people.queries import profile_fields
+from tequio.people.queries import GROUPS_QUESTION, profile_fields, sensitive_fields
 from tequio.web.fields import FilesField, NumberField, SeveralFiles
 from tequio.web.forms import RefusableForm, TrappedForm
 
@@ -21,9 +21,14 @@ from tequio.web.forms import RefusableForm, TrappedForm
 class SupportForm(TrappedForm):
     """What somebody may tell of themselves, and a trap: whoever fills `website` is no person."""
 
-    def __init__(self, data: Any, files: Any = None, *, place: Jurisdiction, **kwargs: Any) -> None:
+    IS_TYPED_IN = False
+
+    def __init__(
+        self, data: Any, files: Any = None, *, place: Jurisdiction, asks_groups: bool = False, **kwargs: Any
+    ) -> None:
         super().__init__(data, files, **kwargs)
         self.traits = profile_fields(place)
+        self.traits |= sensitive_fields([GROUPS_QUESTION] * asks_groups, is_typed_in=self.IS_TYPED_IN)
         self.fields |= self.traits
 
     @property
@@ -101,6 +106,7 @@ class EnteredForm(ProposalForm):
         None, label=_("Which organisation"), required=False, to_field_name="public_id"
     )
     field_order = ("origin", "gathering", "organisation")
+    IS_TYPED_IN = True
 
     def __init__(self, data: Any, files: Any = None, *, place: Jurisdiction, **kwargs: Any) -> None:
         super().__init__(data, files, place=place, **kwargs)

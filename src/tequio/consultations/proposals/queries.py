@@ -24,7 +24,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import round_count
 from tequio.people.models import Institution, Jurisdiction, Tenure
-from tequio.people.queries import Balance, Heard, balance_of, count_heard
+from tequio.people.queries import Balance, Heard, add_sensitive, balance_of, count_heard
 from tequio.people.vocab import CIVIL_SOCIETY
 from tequio.plans.models import Commitment
 from tequio.questionnaires.queries import rules_of, with_least
@@ -120,14 +120,18 @@ def weigh_participants(consultation: Consultation) -> Balance:
     least, people = rules_of(consultation.jurisdiction).least, Participant.objects.filter(consultation=consultation)
     first = people.order_by("pk").values("pk")[: people.count() // least * least or 1]  # of one, nothing is told
     heard = count_heard(people.filter(pk__in=first))
-    return balance_of(
-        heard,
-        consultation.jurisdiction,
-        consultation.population,
-        least=least,
-        tell=lambda cell, count: round_count(count, consultation.salt, cell, least),
-        on=consultation.closes_on,
-    )
+
+    def tell(cell: str, count: int) -> int | None:
+        return round_count(count, consultation.salt, cell, least)
+
+    place, population = consultation.jurisdiction, consultation.population
+    balance = balance_of(heard, place, population, least=least, tell=tell, on=consultation.closes_on)
+    return add_sensitive(balance, consultation.urn, tell=tell)
+
+
+def is_participant(consultation: Consultation, supporter: Sequence[str]) -> bool:
+    """Tell whether somebody supports any proposal of a consultation."""
+    return Participant.objects.filter(key__in=support_keys(consultation, supporter)).exists()
 
 
 def support_keys(consultation: Consultation, supporter: Sequence[str]) -> list[str]:

@@ -8,7 +8,7 @@ from typing import Any
 from django.conf import settings
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
-from django.http import HttpResponse, HttpResponseBase
+from django.http import HttpResponse, HttpResponseBase, QueryDict
 from django.shortcuts import get_object_or_404, redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
@@ -73,7 +73,7 @@ def show_projects(request: Request) -> HttpResponse:
 def show_proposal(request: Request, public_id: str) -> HttpResponse:
     """Show a proposal with its support and its answer."""
     proposal = _find_proposal(request, public_id)
-    return _draw_proposal(request, proposal, forms.SupportForm(None, place=request.jurisdiction))
+    return _draw_proposal(request, proposal, _ask_supporter(request, proposal))
 
 
 def propose(request: Request, public_id: str) -> HttpResponse:
@@ -99,7 +99,8 @@ def enter_proposal(request: Request, public_id: str) -> HttpResponse:
     call = _find_call(request, public_id)
     require(policies.can_enter_proposals(request.actor, call))
     same = {name: request.GET[name] for name in ("origin", "gathering") if name in request.GET}
-    form = forms.EnteredForm(posted(request), request.FILES or None, place=request.jurisdiction, initial=same)
+    sent = (posted(request), request.FILES or None)
+    form = forms.EnteredForm(*sent, place=request.jurisdiction, asks_groups=call.asks_groups, initial=same)
     if form.is_valid():
         with form.showing_refusals():
             made, _token = actions.enter_proposal(consultation=call, **form.arguments, actor=request.actor, at=now())
@@ -111,8 +112,8 @@ def enter_proposal(request: Request, public_id: str) -> HttpResponse:
 @require_POST
 def support_proposal(request: Request, public_id: str, is_given: bool) -> HttpResponse:
     """Support a proposal, or take that back."""
-    proposal, place = _find_proposal(request, public_id), request.jurisdiction
-    form = forms.SupportForm(request.POST, place=place)
+    proposal = _find_proposal(request, public_id)
+    form = _ask_supporter(request, proposal, request.POST)
     if not form.is_valid():
         return _draw_proposal(request, proposal, form)
     if is_given and _is_flooded(request, proposal):
@@ -173,6 +174,13 @@ def answer_proposal(request: Request, public_id: str) -> HttpResponse:
     )
 
 
+def _ask_supporter(request: Request, proposal: Proposal, sent: QueryDict | None = None) -> forms.SupportForm:
+    """Ask for groups only of whoever has supported nothing in this call: each person is counted once."""
+    call = proposal.consultation
+    asks_groups = call.asks_groups and not queries.is_participant(call, _name_person(request))
+    return forms.SupportForm(sent, place=request.jurisdiction, asks_groups=asks_groups)
+
+
 def _draw_proposal(request: Request, proposal: Proposal, form: forms.SupportForm) -> HttpResponse:
     actor, call = request.actor, proposal.consultation
     said = proposal.contribution = queries.read_words(proposal)
@@ -222,7 +230,8 @@ def _list_alike(call: Consultation, title: str) -> list[tuple[Proposal, Any]]:
 
 
 def _choose_form(request: Request, call: Consultation, title: str) -> forms.ProposalForm:
-    form = forms.ProposalForm(posted(request), request.FILES or None, place=call.jurisdiction, initial={"title": title})
+    sent = (posted(request), request.FILES or None)
+    form = forms.ProposalForm(*sent, place=call.jurisdiction, asks_groups=call.asks_groups, initial={"title": title})
     if isinstance(request.actor, Officer):
         form.without("name")
     return form if policies.can_speak_for_core(request.actor, call) else form.without("is_of_core")

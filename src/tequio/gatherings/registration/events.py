@@ -104,6 +104,15 @@ class ReminderSet(Trace):
     days: int
 
 
+class GroupsAsked(Trace):
+    """A registration began or ceased to ask for priority groups, and its public terms are the same."""
+
+    name = "gatherings.groups-asked"
+    sentence = _("%(actor)s chose whether an event asks people for their priority groups.")
+
+    is_asked: bool
+
+
 class PeopleReminded(Trace):
     """Whoever has a place was sent a mail, because the day is near."""
 

@@ -25,7 +25,14 @@ from tequio.gatherings.registration.vocab import (
 from tequio.gatherings.tables.queries import tables_of
 from tequio.kit.days import write_day
 from tequio.kit.text import fold
-from tequio.people.queries import institutions_of, profile_fields
+from tequio.people.queries import (
+    GROUPS_QUESTION,
+    ask_needs_consent,
+    ask_to_switch_groups,
+    institutions_of,
+    profile_fields,
+    sensitive_fields,
+)
 from tequio.web.fields import DayInput, NumberField, list_box
 from tequio.web.forms import RefusableForm, TrappedForm, ValuesForm
 
@@ -48,10 +55,12 @@ class TermsForm(RefusableForm):
         is_whole=True,
         required=False,
     )
+    asks_groups = ask_to_switch_groups()
 
     def __init__(self, data: Any = None, *, gathering: Gathering) -> None:
         if seating := queries.seating_of(gathering):
             initial = {"places": seating.places, "closes_on": seating.last_day, "keep_days": seating.keep_days}
+            initial["asks_groups"] = seating.asks_groups
         else:
             initial = {"closes_on": gathering.on, "keep_days": queries.usual_keep_days(gathering.jurisdiction)}
         super().__init__(data, initial=initial | {"remind_days": seating.remind_days if seating else REMIND_DAYS})
@@ -102,12 +111,25 @@ class WalkInForm(ValuesForm):
         self.profile = profile_fields(gathering.jurisdiction)
         self.fields.update(self.profile)
 
+    def ask_groups(self, seating: Seating | None, *, is_typed_in: bool = False) -> None:
+        """Add the sensitive question, where the organisers switched it on and it can still be counted."""
+        if seating and seating.asks_groups and not seating.gathering.is_reported:
+            self.profile |= sensitive_fields([GROUPS_QUESTION], is_typed_in=is_typed_in)
+            self.fields.update(self.profile)
+
+    def ask_needs_consent(self, kept: str = "", *, is_typed_in: bool = False) -> None:
+        """Put the box of consent under the support that is needed."""
+        names = list(self.fields)
+        self.fields["needs_consent"] = ask_needs_consent(kept, is_typed_in=is_typed_in)
+        self.order_fields([*names[: names.index("needs") + 1], "needs_consent"])
+
 
 class DoorForm(WalkInForm):
     """A walk-in, unless the list has them already: `alike` are those who are called much the same."""
 
     def __init__(self, data: Any, *, seating: Seating) -> None:
         super().__init__(data, gathering=seating.gathering)
+        self.ask_groups(seating, is_typed_in=True)
         self.alike = find_alike(seating.gathering, data["name"][:LONGEST_NAME]) if data and data.get("name") else []
 
     def clean(self) -> dict[str, Any]:
@@ -136,6 +158,7 @@ class CorrectionForm(WalkInForm):
         }
         self.initial["institution"] = person.institution.current.public_id if person.institution else ""
         self.fields["email"].required = has_link
+        self.ask_needs_consent(person.needs, is_typed_in=not has_link)
         self.fields["sector"].help_text = _(
             "From here on nothing is shown of what was said. Leave it all empty to keep it, or fill it all in anew."
         )
@@ -203,6 +226,11 @@ class PersonForm(WalkInForm, TrappedForm):
         widget=list_box(2),
         required=False,
     )
+
+    def __init__(self, data: Any = None, *, gathering: Gathering, seating: Seating | None = None) -> None:
+        super().__init__(data, gathering=gathering)
+        self.ask_needs_consent()
+        self.ask_groups(seating or queries.seating_of(gathering))
 
     @property
     def own_fields(self) -> list[forms.BoundField]:

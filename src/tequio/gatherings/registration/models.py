@@ -31,6 +31,7 @@ class Seating(models.Model):
     keep_days = models.PositiveSmallIntegerField(default=KEEP_DAYS)
     erased_at = models.DateTimeField(null=True, blank=True)
     remind_days = models.PositiveSmallIntegerField(default=REMIND_DAYS)  # 0: no reminder
+    asks_groups = models.BooleanField(default=False)  # sensitive: counted apart, never in a registration
     # The day of which people were reminded: a gathering that moves reminds again.
     reminded_of = models.DateField(null=True, blank=True)
     # The codes of those whom a telephone wrote down: once taken off the list, a resend does not bring them back.

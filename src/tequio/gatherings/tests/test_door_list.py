@@ -37,6 +37,7 @@ def test_a_visitor_is_listed_as_they_wrote_and_only_their_link_cancels(world: An
         "name": " Ána  Uno",
         "email": "ana@example.org".upper(),
         "needs": "Rampa",
+        "needs_consent": "on",
         "table": water.pk,
         "sex": "women",
     }
@@ -126,8 +127,8 @@ def test_an_arrival_is_noted_once_with_its_table_and_can_be_undone(world: Any, a
 def test_only_those_who_came_to_this_gathering_are_counted(world: Any, at: datetime, seating: Any) -> None:
     met, bodies = seating.gathering, world.institutions
     came = partial(enlist, seating, has_arrived=True, sector="media")
-    came(3, institution=put(bodies.culture, merged_into=bodies.participation), sex="women", groups="a b")
-    came(4, institution=bodies.participation, sex="women", groups="b")
+    came(3, institution=put(bodies.culture, merged_into=bodies.participation), sex="women")
+    came(4, institution=bodies.participation, sex="women")
     came(2, other_institution="Café")
     came(3, other_institution="cafe")
     enlist(seating, sex="men")
@@ -136,7 +137,7 @@ def test_only_those_who_came_to_this_gathering_are_counted(world: Any, at: datet
     told = queries.count_attendance(met)
     assert (told.total, told.sectors, told.sexes) == (12, {"media": 12}, {"women": 7, "": 5})
     assert (told.institutions, list(told.others.values())) == ({bodies.participation: 7}, [5])
-    counts = {"sector": {"media": 12}, "sex": {"women": 7}, "municipality": {}, "groups": {"a": 3, "b": 7}}
+    counts = {"sector": {"media": 12}, "sex": {"women": 7}, "municipality": {}}
     assert queries.count_arrivals(met) == {None: {"total": 12, "counts": counts}}
     assert (offer_counts(met), queries.find_attendees(met).count()) == ({"media": {"women": 7, "unsaid": 5}}, 12)
     with patch.object(least_counts, "ask", return_value=[12]):

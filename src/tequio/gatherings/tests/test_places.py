@@ -62,6 +62,7 @@ def test_terms_reach_their_limits_and_only_the_reminder_changes_in_private(world
     assert read_columns(terms(closes_on=TODAY - DAY), "closes_on") == TODAY - DAY
     assert read_columns(terms(places=5), "places") == 5
     assert forms.TermsForm(gathering=met).initial == {
+        "asks_groups": False,
         "places": 5,
         "closes_on": TODAY,
         "keep_days": 365,

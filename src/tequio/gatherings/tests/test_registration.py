@@ -30,6 +30,7 @@ from tests.races import do_together
 pytestmark = pytest.mark.postgres
 
 ANA = {"name": "  Ána  Núñez <b>", "email": "ANA@correo.example", "needs": "=Rampa", "sex": "women"}
+ANA["needs_consent"] = "on"
 
 
 @pytest.fixture
@@ -250,7 +251,7 @@ def test_the_door_costs_the_same_however_many_it_lists(world: Any, at: datetime)
 @pytest.mark.slow
 def test_names_are_erased_after_their_days_and_the_counts_stay(world: Any, at: datetime) -> None:
     ana = register(world.seating, at, 1, **ANA)[0]
-    register(world.seating, at, 2, groups=["older-persons"])
+    register(world.seating, at, 2, sex="men")
     actions.check_in(registration=ana, table=None, **world.by)
     read_mail()
     counts = queries.count_arrivals(world.forum)
@@ -262,7 +263,7 @@ def test_names_are_erased_after_their_days_and_the_counts_stay(world: Any, at: d
         tasks.erase_expired_names.call()
 
     assert not re.search("Núñez|nunez|correo.example|Rampa|vecina2", dump_database())
-    assert not Registration.objects.exclude(groups="").exists()
+    assert not Registration.objects.filter(sex="men").exists()
     assert not Registration.objects.filter(links__isnull=False).exists()
     assert (queries.count_arrivals(world.forum), queries.count_list(world.seating)["placed"]) == (counts, 2)
 

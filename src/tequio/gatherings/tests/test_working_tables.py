@@ -102,9 +102,9 @@ def test_a_table_of_three_is_not_betrayed_by_the_totals_of_the_forum(world: Any,
 
 
 def test_a_few_people_at_no_table_do_not_follow_by_subtracting(world: Any, at: datetime) -> None:
-    seating = offer(world, world.forum, at)
+    seating = offer(world, world.forum, at, asks_groups=True)
     water, works = (table(world, world.forum, at, theme) for theme in ("Agua", "Obra"))
-    said = {"sex": "women", "groups": ["older-persons"]}
+    said = {"sex": "women", "sensitive_groups": ["older-persons"], "sensitive_consent": True}
     for at_table, count, more in (
         (water, 6, said),
         (water, 6, {"sex": "men"}),
@@ -118,7 +118,7 @@ def test_a_few_people_at_no_table_do_not_follow_by_subtracting(world: Any, at: d
     assert read_counts(queries.hear_gathering(met), "sex")["women"] == 8
     for one in met.tables.all():
         assert read_counts(queries.hear_table(one), "sex")["women"] is None
-        assert read_counts(queries.hear_table(one), "groups")["older-persons"] is None
+        assert "groups" not in [side.trait for side in queries.hear_table(one).balance.sides]
 
 
 @pytest.mark.postgres

@@ -15,6 +15,7 @@ from tequio.lab.programme import queries
 from tequio.lab.programme.models import Team
 from tequio.lab.programme.vocab import LONGEST_LINK, LONGEST_NAME, LONGEST_NOTE
 from tequio.lab.vocab import LONGEST_LINE, LONGEST_SUMMARY
+from tequio.people.queries import ask_needs_consent
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.forms import PublicForm, RefusableForm
 from tequio.web.ways import Link
@@ -78,6 +79,12 @@ class BookingForm(RefusableForm):
             "deleted 30 days after your visit."
         ),
     )
+    needs_consent = ask_needs_consent()
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What was written, without the box."""
+        return {name: value for name, value in self.cleaned_data.items() if name != "needs_consent"}
 
 
 class CancellationForm(RefusableForm):

@@ -57,6 +57,8 @@ def read_mail() -> tuple[str, str]:
 @pytest.mark.slow
 def test_is_booked_by_its_clock_and_tells_link_and_needs_to_nobody_else(world: SimpleNamespace) -> None:
     typed = {"on": DAY, "starts": "18:00", "ends": "19:30", "people": "3", "needs": "Rampa ancha"}
+    assert "Marca esta casilla" in browse(world.citizen).post(world.space.address("book_space"), typed).text
+    typed["needs_consent"] = "on"
     own = browse(world.citizen).post(world.space.address("book_space"), typed, follow=True).text
     for page in (own, browse(world.coordination).get(BOOKINGS).text):
         assert all(one in page for one in (LINK, "Rampa ancha", "13 de junio de 2023, 18:00–19:30"))

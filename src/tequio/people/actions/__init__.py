@@ -72,4 +72,5 @@ from tequio.people.actions.removals import (
     remove_population,
     remove_post,
 )
+from tequio.people.actions.sensitive import count_sensitive, forget_sensitive
 from tequio.people.actions.workflow import Workflow

@@ -32,7 +32,7 @@ from tequio.people.events.directory import (
     TransparencyLiaisonNamed,
 )
 from tequio.people.events.ending import InstitutionEnded, OfficesClosed, PostContinued
-from tequio.people.events.heard import PopulationPublished
+from tequio.people.events.heard import PopulationPublished, SensitiveCounted, SensitiveForgotten
 from tequio.people.events.heirs import DraftInherited
 from tequio.people.events.listing import (
     ApproachRemoved,

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from django.utils.translation import gettext_lazy as _
 
-from tequio.kit.event import Fact
+from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import Shown, tenant
 from tequio.kit.topic import Topic
 
@@ -30,3 +30,19 @@ class PopulationPublished(Fact):
     title: str
     source: str
     counts: str
+
+
+class SensitiveCounted(Trace):
+    """One more person was asked a sensitive question. It reads the same whether they answered or not."""
+
+    name = "people.sensitive-counted"
+    sentence = _("Somebody was asked for sensitive data, which is only counted.")
+
+
+class SensitiveForgotten(Trace):
+    """Sensitive answers that stayed too few to count were erased."""
+
+    name = "people.sensitive-forgotten"
+    sentence = _("Sensitive answers that were too few to count were erased.")
+
+    batches: int

@@ -2,7 +2,7 @@
 
 from tequio.people.models.accounts import User, UserManager
 from tequio.people.models.directory import AgentNetwork, Ally, Approach, Leader, Merge, Organisation, Relay
-from tequio.people.models.heard import Population, Profile
+from tequio.people.models.heard import Population, Profile, SensitiveCount
 from tequio.people.models.inheritable import Inheritable
 from tequio.people.models.invitations import Invitation, InvitationQuerySet
 from tequio.people.models.lines import JudgingRule, OversightLine

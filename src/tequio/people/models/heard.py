@@ -12,16 +12,36 @@ from tequio.record import queries as record
 
 
 class Profile(models.Model):
-    """What a person chose to say of themselves. It is only ever counted; empty is "not said"."""
+    """What a person chose to say of themselves. It is only ever counted; empty is "not said".
+
+    Nothing sensitive has a column here: that goes to `SensitiveCount`.
+    """
 
     sector = models.CharField(max_length=16, blank=True)
     sex = models.CharField(max_length=8, blank=True)
     municipality = models.CharField(max_length=120, blank=True)
-    # Codes of `PriorityGroup`, sorted, with blanks between them.
-    groups = models.CharField(max_length=250, blank=True)
 
     class Meta:
         abstract = True
+
+
+class SensitiveCount(models.Model):
+    """All that is kept of the answers to one sensitive question at one event, questionnaire or consultation."""
+
+    subject = models.CharField(max_length=160)  # the urn of that thing
+    question = models.CharField(max_length=80)
+    # Of the batches that are whole: how many were asked, and how many chose each option.
+    people = models.PositiveIntegerField(default=0)
+    counts = models.JSONField(default=dict)
+    # The sealed sums of those asked since, and the day of the last.
+    batch = models.TextField(blank=True)
+    asked_on = models.DateField(null=True, blank=True)
+
+    class Meta:
+        constraints = [models.UniqueConstraint(fields=["subject", "question"], name="people_sensitive_count_once")]
+
+    def __str__(self) -> str:
+        return f"{self.question} at {self.subject}"
 
 
 class Population(models.Model):

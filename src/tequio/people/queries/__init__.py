@@ -105,6 +105,14 @@ from tequio.people.queries.people import (
     week_of,
 )
 from tequio.people.queries.resolving import resolve_urns
+from tequio.people.queries.sensitive import (
+    GROUPS_QUESTION,
+    SensitiveQuestion,
+    add_sensitive,
+    ask_needs_consent,
+    ask_to_switch_groups,
+    sensitive_fields,
+)
 from tequio.people.queries.successors import (
     announced_successions,
     answering_today,

@@ -18,7 +18,7 @@ from tequio.kit.share import whole_percent
 from tequio.kit.suppression import LEAST, hide_small
 from tequio.kit.text import fold, tidy
 from tequio.people.models import Jurisdiction, Population
-from tequio.people.vocab import ELSEWHERE, PriorityGroup, Sector, Sex, Trait
+from tequio.people.vocab import ELSEWHERE, PROFILE, PriorityGroup, Sector, Sex, Trait
 
 _MANY = 3  # per cent of a population
 
@@ -47,12 +47,17 @@ class Share:
 
 @dataclass(frozen=True)
 class Side:
-    """The balance by one trait. `unsaid` is None where it is not told."""
+    """The balance by one trait. `unsaid` is None where it is not told.
+
+    What is counted apart has a whole of its own, the people who were `asked`, and may be rounded where the rest is not.
+    """
 
     trait: str
     title: str
     shares: list[Share]
     unsaid: int | None
+    asked: int = 0
+    is_rounded: bool = False
 
     @property
     def is_compared(self) -> bool:
@@ -84,6 +89,10 @@ class Balance:
     least: int
     is_rounded: bool
 
+    @property
+    def has_rounded(self) -> bool:
+        return any(one.is_rounded for one in self.sides)
+
 
 def profile_fields(place: Jurisdiction) -> dict[str, forms.Field]:
     """Return the optional fields in which a person tells of themselves."""
@@ -99,36 +108,25 @@ def profile_fields(place: Jurisdiction) -> dict[str, forms.Field]:
     if towns:
         choices = [*unsaid, *((name, name) for name in towns), (ELSEWHERE, _("Another municipality"))]
         fields["municipality"] = forms.ChoiceField(label=Trait.MUNICIPALITY.label, choices=choices, required=False)
-    fields["groups"] = forms.MultipleChoiceField(
-        label=_("Are you part of any of these groups?"),
-        choices=PriorityGroup.choices,
-        widget=forms.CheckboxSelectMultiple,
-        required=False,
-    )
     return fields
 
 
 def read_profile(said: Mapping[str, Any]) -> dict[str, str]:
     """Return the columns of a `Profile` from what its fields hold; what is no known word counts as not said."""
-    groups = said.get("groups") or ()
     return {
         "sector": said["sector"] if said.get("sector") in Sector.values else "",
         "sex": said["sex"] if said.get("sex") in (Sex.WOMEN, Sex.MEN, Sex.OTHER) else "",
         "municipality": tidy(said.get("municipality") or "")[:120],
-        "groups": " ".join(
-            sorted(set(groups.split() if isinstance(groups, str) else groups) & set(PriorityGroup.values))
-        ),
     }
 
 
 def count_heard(rows: QuerySet[Any]) -> Heard:
     """Count rows that inherit `Profile`, in one query."""
     total, counts = 0, {trait: Counter[str]() for trait in Trait.values}
-    for row in rows.order_by().values(*Trait.values).annotate(people=Count("pk")).iterator():
+    for row in rows.order_by().values(*PROFILE).annotate(people=Count("pk")).iterator():
         total += row["people"]
-        for trait, counted in counts.items():
-            for code in row[trait].split() if trait == Trait.GROUPS else filter(None, [row[trait]]):
-                counted[code] += row["people"]
+        for trait in filter(row.get, PROFILE):
+            counts[trait][row[trait]] += row["people"]
     return {"total": total, "counts": {trait: dict(counted) for trait, counted in counts.items()}}
 
 
@@ -172,38 +170,63 @@ def _weigh_side(
     counts, total = heard["counts"][trait], heard["total"]
     census = population.counts.get(trait, {}) if population else {}
     labels = label_codes(trait, census)
-    if trait == Trait.GROUPS:  # one person may be in several: each is a whole of its own, with whoever is not in it
-        told = {code: hide_small({code: (n := counts.get(code, 0)), "": total - n}, least)[code] for code in labels}
-        told = {code: count or None for code, count in told.items()}  # "nobody" would mark the groups that have few
-        unsaid, whole = None, bound_count(total)
-    else:
-        known = Counter(dict.fromkeys(labels, 0))
-        for code, count in counts.items():
-            known[code if code in labels else ELSEWHERE if trait == Trait.MUNICIPALITY else ""] += count
-        known[""] += total - known.total()
-        told = hide_small(known, least)
-        unsaid = told.pop("")
-        whole = bound_count(total - (unsaid or 0))
-    if tell:
-        exact = Counter(counts) if trait == Trait.GROUPS else known
-        told = {code: tell(f"{trait}/{code}", exact[code]) for code in labels}
-        unsaid = None if trait == Trait.GROUPS else tell(f"{trait}/", exact[""])
-        left_out = bound_count(unsaid, least) if unsaid else bound_count(0)
-        whole = Bounds(total - left_out.high, total - left_out.low)
-    counted = [told[code] for code in labels]
-    parts = bound_shares(counted, whole, least if tell else 1, may_overlap=trait == Trait.GROUPS)
-    shares = [
+    if trait == Trait.GROUPS:
+        shares = weigh_overlapping(trait, labels, counts, total, population, least, tell)
+        return Side(trait.value, str(trait.label), shares, None, is_rounded=tell is not None)
+    known = Counter(dict.fromkeys(labels, 0))
+    for code, count in counts.items():
+        known[code if code in labels else ELSEWHERE if trait == Trait.MUNICIPALITY else ""] += count
+    known[""] += total - known.total()
+    told = {code: tell(f"{trait}/{code}", count) for code, count in known.items()} if tell else hide_small(known, least)
+    unsaid = told.pop("")
+    left_out = bound_count(unsaid, least) if tell and unsaid else bound_count(unsaid or 0)
+    whole = Bounds(total - left_out.high, total - left_out.low)
+    parts = bound_shares([told[code] for code in labels], whole, least if tell else 1)
+    shares = _list_shares(trait, labels, told, parts, population, is_rounded=tell is not None)
+    return Side(trait.value, str(trait.label), shares, unsaid, is_rounded=tell is not None)
+
+
+def weigh_overlapping(
+    trait: str,
+    labels: Mapping[str, Any],
+    counts: Mapping[str, int],
+    total: int,
+    population: Population | None,
+    least: int,
+    tell: Callable[[str, int], int | None] | None,
+) -> list[Share]:
+    """Return the shares of options of which one person may choose several: each is a whole, with whoever did not."""
+    told: dict[str, int | None] = {}
+    for code in labels:
+        exact = counts.get(code, 0)
+        count = tell(f"{trait}/{code}", exact) if tell else hide_small({code: exact, "": total - exact}, least)[code]
+        # "Nobody" would mark the options that have few, and "everybody" tells it of each.
+        told[code] = count if count and count < total else None
+    parts = bound_shares(list(told.values()), bound_count(total), least if tell else 1, may_overlap=True)
+    return _list_shares(trait, labels, told, parts, population, is_rounded=tell is not None)
+
+
+def _list_shares(
+    trait: str,
+    labels: Mapping[str, Any],
+    told: Mapping[str, int | None],
+    parts: list[Bounds | None],
+    population: Population | None,
+    *,
+    is_rounded: bool,
+) -> list[Share]:
+    census = population.counts.get(trait, {}) if population else {}
+    return [
         Share(
             code,
-            label,
+            str(label),
             told[code],
             part.percent if part else None,
             whole_percent(Fraction(census[code], population.total)) if population and code in census else None,
-            part if tell else None,
+            part if is_rounded else None,
         )
         for (code, label), part in zip(labels.items(), parts, strict=True)
     ]
-    return Side(trait.value, str(trait.label), shares, unsaid)
 
 
 def label_codes(trait: str, census: Mapping[str, int]) -> dict[str, str]:

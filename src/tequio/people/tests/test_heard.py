@@ -69,8 +69,7 @@ def test_too_few_people_have_no_balance_and_an_unlisted_town_is_another_one(plac
 
 def test_what_is_no_known_word_is_not_said():
     said = {"sector": "x", "sex": "women", "groups": ["older-persons", "x", "domestic-workers"]}
-    groups = "domestic-workers older-persons"
-    assert queries.read_profile(said) == {"sector": "", "sex": "women", "municipality": "", "groups": groups}
+    assert queries.read_profile(said) == {"sector": "", "sex": "women", "municipality": ""}
 
 
 def test_parts_do_not_exceed_the_whole_and_only_the_coordination_writes(place, at):

@@ -149,7 +149,7 @@ def test_people_are_counted_by_each_thing_that_they_said(leaflet):
         "sector": {"media": 3},
         "sex": {},
         "municipality": {"San Pedro": 2},
-        "groups": {"older-persons": 2, "domestic-workers": 2},
+        "groups": {},
     }
     assert heard == {"total": 3, "counts": counts}
     assert queries.add_heard(heard, {"total": 4, "counts": {"sector": {"media": 2}}}) == {

@@ -25,6 +25,7 @@ from tequio.questionnaires.vocab import (
     MOST_ROWS,
     OTHER,
     WITH_OPTIONS,
+    Audience,
     Kind,
 )
 
@@ -72,6 +73,7 @@ def fill_question(question: Question, values: Mapping[str, Any]) -> None:
     _check_limits(question)
     _check_options(question)
     _check_rows(question)
+    _check_sensitive(question)
     _conditions.tidy_condition(question)
     _wording.tidy_translations(question)
 
@@ -125,6 +127,16 @@ def _check_options(question: Question) -> None:
         _check_codes("options", codes)
     if kind == Kind.RANKING and question.maximum is not None and question.maximum not in range(1, len(codes) + 1):
         raise Refused("maximum", _("The positions go from 1 to %(most)s.") % {"most": len(codes)})
+
+
+def _check_sensitive(question: Question) -> None:
+    if not question.is_sensitive:
+        return
+    if question.version.questionnaire.audience != Audience.ANYBODY:
+        raise Refused("is_sensitive", _("This is only for questionnaires that anybody may answer."))
+    if question.kind not in (*CHOICES, Kind.YES_NO) or question.has_other or question.is_required:
+        said = _("A sensitive question is only counted: make it optional, with options or yes and no, and no “other”.")
+        raise Refused("is_sensitive", said)
 
 
 def _check_scale(question: Question) -> None:

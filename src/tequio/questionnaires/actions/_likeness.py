@@ -31,7 +31,8 @@ def take_fingerprint(response: Response, answers: Sequence[Answer], origin: str)
     if not (is_telling or origin):
         return ""
     said = sorted((one.question.code, _flatten_text(str(one.answer_value)), _flatten_text(one.text)) for one in answers)
-    person = (_flatten_text(response.name), response.sector, response.sex, response.municipality, response.groups)
+    # The empty place keeps fingerprints equal to those that earlier releases stored.
+    person = (_flatten_text(response.name), response.sector, response.sex, response.municipality, "")
     return _hash_parts(questionnaire.public_id, said, person, "" if is_telling else origin)
 
 

@@ -35,6 +35,7 @@ FIELDS = (
     "is_public",
     "naming",
     "asks_profile",
+    "asks_groups",
     "population",
     "shows_results",
     "retention_days",

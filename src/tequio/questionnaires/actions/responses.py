@@ -14,11 +14,12 @@ from tequio.files.queries import examine_first
 from tequio.files.vocab import Licence
 from tequio.kit import secret
 from tequio.kit import text as words
-from tequio.kit.actor import Actor
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
+from tequio.people.actions import count_sensitive
 from tequio.people.events import DraftInherited
 from tequio.people.models import Institution
 from tequio.people.policies import can_manage_institutions
@@ -108,18 +109,28 @@ def save_answers(
 
 
 @transaction.atomic
-def submit_response(*, response: Response, token: str = "", origin: str = "", actor: Actor, at: datetime) -> Response:
+def submit_response(
+    *,
+    response: Response,
+    token: str = "",
+    origin: str = "",
+    sensitive: Mapping[str, Any] | None = None,
+    actor: Actor,
+    at: datetime,
+) -> Response:
     """Send what was saved, without what conditions hide; nothing in it changes after.
 
-    `origin` is alike for what one sender sends, and only enters the fingerprint. Raises Refused beside the first
-    question that needs an answer and has none.
+    `origin` is alike for what one sender sends, and only enters the fingerprint. `sensitive` is what
+    `sensitive_fields` hold, which no draft keeps. Raises Refused beside the first question that lacks its answer.
     """
     response = _lock_response(response)
     require(policies.can_fill(actor, response, token))
     _require_dates(response, at)
     if response.corrects:
         _require_change(response, response.corrects)
-    _send_response(response, queries.sections_of(response.version), origin, actor=actor, at=at)
+    sections = queries.sections_of(response.version)
+    _count_apart(response, sections, sensitive, at)
+    _send_response(response, sections, origin, actor=actor, at=at)
     if response.corrects_id:
         queries.replacers.ask(response, actor, at)
     return response
@@ -156,6 +167,7 @@ def enter_response(
     institution: Institution | None = None,
     language: str = "",
     origin: str = "",
+    sensitive: Mapping[str, Any] | None = None,
     actor: Actor,
     at: datetime,
 ) -> Response:
@@ -179,6 +191,7 @@ def enter_response(
     made.saved_at = at
     made.save()
     _replace_answers(made, values, actor=actor, at=at)
+    _count_apart(made, sections, sensitive, at)
     _send_response(made, sections, origin, actor=actor, at=at)
     return made
 
@@ -278,10 +291,19 @@ def _tell_of_person(response: Response, name: str | None, profile: Mapping[str, 
             setattr(response, column, value)
 
 
+def _count_apart(response: Response, sections: Sequence[Section], said: Mapping[str, Any] | None, at: datetime) -> None:
+    asked = response.version.questionnaire
+    questions = queries.list_sensitive(asked, (one for section in sections for one in section.questions.all()))
+    if questions and response.is_personal:
+        place = asked.jurisdiction
+        about: dict[str, Any] = {"subject": asked.urn, "questions": questions, "least": queries.rules_of(place).least}
+        count_sensitive(jurisdiction=place, **about, said=said or {}, actor=SYSTEM, at=at)
+
+
 def _read_values(
     asked: Mapping[str, Question], given: Mapping[str, checks.Given]
 ) -> dict[Question, checks.Value | None]:
-    if not set(given) <= set(asked):
+    if not set(given) <= {code for code, one in asked.items() if not one.is_sensitive}:
         raise Refused(None, _("This question is not asked here."))
     return {asked[code]: checks.read(asked[code], typed) for code, typed in given.items()}
 

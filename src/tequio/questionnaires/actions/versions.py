@@ -48,6 +48,8 @@ class VersionWorkflow(Workflow[Version]):
     def check_ready(self, item: Version, at: datetime) -> None:
         if not item.questions.exists():
             raise Refused(None, _("It has no questions yet: add one first."))
+        if not item.questions.filter(is_sensitive=False).exists():
+            raise Refused(None, _("All its questions are sensitive: add one that is not."))
 
     def check_unused(self, item: Version) -> None:
         if item.number == 1:
@@ -60,7 +62,7 @@ class VersionWorkflow(Workflow[Version]):
             "Nothing in a published version changes: whoever answers, and whoever reads, knows what was asked. "
             "To change something, open the next version."
         )
-        return [said]
+        return [*queries.warn_of_sensitive(item), said]
 
     def prepare(self, item: Version, step: str, actor: Actor, at: datetime) -> None:
         """Freeze it, and open its questionnaire."""

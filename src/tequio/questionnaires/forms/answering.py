@@ -47,7 +47,7 @@ class AnswerForm(PublicForm):
         only: Collection[str] | None = None,
     ) -> None:
         self.sections = list(sections)
-        every = [one for section in self.sections for one in section.questions.all()]
+        every = [one for section in self.sections for one in section.questions.all() if not one.is_sensitive]
         self.questions = [one for one in every if only is None or one.code in only]
         self.is_whole = only is None
         self.kept = {one.question_id: one for one in answers}
@@ -111,7 +111,9 @@ class AnswerForm(PublicForm):
             (section, [self._question_fields(one) for one in section.questions.all() if one.code in own])
             for section in self.sections
         ]
-        return [(section, asked) for section, asked in found if asked or self.is_whole]
+        return [
+            (section, asked) for section, asked in found if asked or (self.is_whole and not section.questions.all())
+        ]
 
     def list_blocks(self) -> list[Block]:
         """Return the sections as the page shows them."""

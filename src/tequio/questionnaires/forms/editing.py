@@ -95,6 +95,14 @@ class QuestionForm(ValuesForm):
     kind = forms.ChoiceField(label=_("Type of answer"), choices=Kind.choices)
     help = forms.CharField(label=_("Help"), widget=_FEW, required=False, max_length=2000)
     is_required = forms.BooleanField(label=_("An answer is required"), required=False)
+    is_sensitive = forms.BooleanField(
+        label=_("It asks for sensitive data of whoever answers"),
+        help_text=_(
+            "Health, ethnic origin, beliefs, political opinions or sexual orientation. It is asked of everybody at the "
+            "end, with express consent. Only its counts are kept, and they are shown under “Who was heard”."
+        ),
+        required=False,
+    )
     max_length = NumberField(
         label=_("Text: maximum characters"), required=False, min_value=1, max_value=100_000, is_whole=True
     )
@@ -217,7 +225,7 @@ class PlaceForm(RefusableForm):
 
 
 def _initial_values(question: Question) -> dict[str, Any]:
-    same = ("text", "kind", "help", "is_required", "max_length", "unit", "decimals", "has_other")
+    same = ("text", "kind", "help", "is_required", "is_sensitive", "max_length", "unit", "decimals", "has_other")
     values = {name: getattr(question, name) for name in same}
     if question.kind == Kind.SCALE:
         points = "\n".join(f"{code} = {label}" for code, label in question.labels.items())

@@ -11,9 +11,10 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.suppression import LEAST
 from tequio.people.models import Institution, Jurisdiction
-from tequio.people.queries import profile_fields
+from tequio.people.queries import ask_to_switch_groups, profile_fields, sensitive_fields
+from tequio.questionnaires import languages, queries
 from tequio.questionnaires.forms.answering import AnswerForm
-from tequio.questionnaires.models import Questionnaire, Response, Version
+from tequio.questionnaires.models import Questionnaire, Response, Section, Version
 from tequio.questionnaires.vocab import (
     ABOUT,
     DEFAULT_MOST_PER_HOUR,
@@ -26,18 +27,32 @@ from tequio.questionnaires.vocab import (
 from tequio.web.fields import NumberField
 from tequio.web.forms import RefusableForm, ValuesForm
 
-_TRAITS = ("sector", "sex", "municipality")
-
 
 class PageForm(AnswerForm):
-    """The questions whose `codes` are given, and the fields `about` whoever answers."""
+    """The questions whose `codes` are given, the fields `about` whoever answers, and the `sensitive` ones."""
 
     def __init__(
-        self, *sent: Any, codes: Collection[str], about: dict[str, forms.Field] | None = None, **more: Any
+        self,
+        *sent: Any,
+        codes: Collection[str],
+        about: dict[str, forms.Field] | None = None,
+        sensitive: dict[str, forms.Field] | None = None,
+        **more: Any,
     ) -> None:
         super().__init__(*sent, only=codes, **more)
         self.codes, self.about = set(codes), list(about or {})
         self.fields |= {f"{ABOUT}-{name}": field for name, field in (about or {}).items()}
+        self.sensitive = list(sensitive or {})
+        self.fields |= {f"{ABOUT}-{name}": field for name, field in (sensitive or {}).items()}
+
+    @property
+    def sensitive_fields(self) -> list[BoundField]:
+        return [self[f"{ABOUT}-{name}"] for name in self.sensitive]
+
+    def read_sensitive(self) -> dict[str, Any]:
+        """Return what is only counted, as actions take it."""
+        self.is_valid()
+        return {name: self.cleaned_data.get(f"{ABOUT}-{name}") for name in self.sensitive}
 
     @property
     def about_fields(self) -> list[BoundField]:
@@ -70,9 +85,16 @@ def ask_about(questionnaire: Questionnaire, response: Response) -> dict[str, for
         fields["name"].is_needed = response.needs_name  # type: ignore[attr-defined]
     if questionnaire.asks_profile:
         for name, field in profile_fields(questionnaire.jurisdiction).items():
-            field.initial = getattr(response, name) if name in _TRAITS else response.groups.split()
+            field.initial = getattr(response, name)
             fields[name] = field
     return fields
+
+
+def ask_sensitive(response: Response, sections: Iterable[Section]) -> dict[str, forms.Field]:
+    """Return the fields of what is only counted of a person, with the box of their consent."""
+    version, every = response.version, (one for section in sections for one in section.questions.all())
+    questions = queries.list_sensitive(version.questionnaire, every, languages.speaker_of(version, response.language))
+    return sensitive_fields(questions, is_typed_in=response.is_on_paper) if response.is_personal else {}
 
 
 def ask_of_sheet(version: Version, institutions: Iterable[Institution]) -> dict[str, forms.Field]:
@@ -99,9 +121,10 @@ class SettingsForm(ValuesForm):
     )
     asks_profile = forms.BooleanField(
         label=_("Ask people about themselves"),
-        help_text=_("Sector, sex, municipality and priority groups, all optional: it shows who was heard."),
+        help_text=_("Sector, sex and municipality, all optional: it shows who was heard."),
         required=False,
     )
+    asks_groups = ask_to_switch_groups()
     population: forms.Field = forms.ModelChoiceField(
         label=_("The population that it represents"),
         queryset=None,

@@ -22,10 +22,10 @@ class Guide:
 
     def __init__(self, sections: Sequence[Section] = (), speaker: Speaker | None = None) -> None:
         self.speaker = speaker or Speaker()
-        self.gates = conditions.list_gates(sections)
+        questions = {one.code: one for section in sections for one in section.questions.all()}
+        self.gates = [gate for gate in conditions.list_gates(sections) if not questions[gate[0]].is_sensitive]
         self.route = conditions.Route(self.gates)
         self.numbers = {code: number for number, (code, _tree) in enumerate(self.gates, start=1)}
-        questions = {one.code: one for section in sections for one in section.questions.all()}
         self.teller = Teller(questions, lambda one: _("question %(n)s") % {"n": self.numbers[one.code]}, self.speaker)
 
     def say_condition(self, part: Section | Question, first: Question) -> str:

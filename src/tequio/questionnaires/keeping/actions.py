@@ -33,7 +33,7 @@ from tequio.questionnaires.results import actions as results
 from tequio.record.actions import audit, record
 
 _CHANGED = _("These answers changed meanwhile: look at them again.")
-_PERSONAL = ("name", "sector", "sex", "municipality", "groups", "language", "fingerprint", "sha256")
+_PERSONAL = ("name", "sector", "sex", "municipality", "language", "fingerprint", "sha256")
 
 
 @transaction.atomic

@@ -30,7 +30,7 @@ def version(world: SimpleNamespace, at: datetime, settings: Any, tmp_path: Any) 
     """Six people, of whom one on paper wrote a formula; a seventh was merged, and an eighth erased."""
     settings.HOME = tmp_path
     version = survey(world, at, naming="optional", asks_profile=True)
-    kept, twice, *_rest = crowd(version, at, [MOST] * 6, sex="women", municipality="Galeana", groups="indigenous")
+    kept, twice, *_rest = crowd(version, at, [MOST] * 6, sex="women", municipality="Galeana")
     crowd(version, at, [{}], erased_at=at)
     crowd(version, at, [FEW | {"why": "=1+1\nñ"}], channel="paper", name="Tomasa")
     merge_responses(kept=kept, others=[twice], actor=world.coordination, at=at)

@@ -114,7 +114,7 @@ def test_what_people_sent_or_last_touched_is_due_by_the_midnight_of_the_place(
 
 def test_after_two_weeks_of_warning_only_empty_rows_and_sums_stay(here: Any, at: datetime, version: Any) -> None:
     asked, by = version.questionnaire, {"questionnaire": version.questionnaire, "actor": SYSTEM}
-    old, personal = at - 40 * DAY, "name sector sex municipality groups language fingerprint sha256 token_hash"
+    old, personal = at - 40 * DAY, "name sector sex municipality language fingerprint sha256 token_hash"
     [sent] = crowd(version, old, [{"asked": True}], **dict.fromkeys(personal.split(), "men"))
     crowd(version, old, [{"asked": True}] * 2, state="draft", submitted_at=None)
     [recent] = crowd(version, at, [{"asked": False}])
@@ -129,7 +129,7 @@ def test_after_two_weeks_of_warning_only_empty_rows_and_sums_stay(here: Any, at:
     assert [actions.erase_responses(**by, at=at + days * DAY) for days in (13, 14)] == [0, 3]
 
     assert (set(Response.objects.all()), Answer.objects.get().response) == ({sent, recent}, recent)
-    assert read_columns(sent, f"{personal} erased_at") == (*[""] * 8, None, at + 14 * DAY)
+    assert read_columns(sent, f"{personal} erased_at") == (*[""] * 7, None, at + 14 * DAY)
     assert (last_trace(asked)[1], results_of(asked, SYSTEM)) == ({"sent": 1, "drafts": 2}, before)
     put(asked, retention_days=31)
     assert not slots.warn_of_purges(here.coordination, at)

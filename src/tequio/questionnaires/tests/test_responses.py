@@ -172,10 +172,8 @@ def test_equal_answers_are_alike_only_with_a_name_a_sentence_or_one_origin() -> 
     assert mark(sentence, "one") == mark(f" {sentence.upper()}.", "two") == mark(sentence)
     assert mark("Luz", name="Ána") == mark("Luz", name="ana") != mark("Gas", name="ana")
     others = [
-        mark("Luz", "one", **{trait: said})
-        for trait in ("name", "sector", "sex", "municipality", "groups")
-        for said in "ab"
+        mark("Luz", "one", **{trait: said}) for trait in ("name", "sector", "sex", "municipality") for said in "ab"
     ]
-    assert len({mark("Luz", "one"), mark("Luz", "two"), *others}) == 12
+    assert len({mark("Luz", "one"), mark("Luz", "two"), *others}) == 10
     version.questionnaire.audience = "asked"
     assert mark("Luz", name="Cabildo") == mark("Gas", name="cabildo") != mark("Luz", name="Archivo")

@@ -7,8 +7,8 @@ from django.http import Http404, HttpResponse
 
 from tequio.people.queries import Request, profile_fields
 from tequio.questionnaires import languages, queries
-from tequio.questionnaires.forms import AnswerForm
-from tequio.questionnaires.models import Version
+from tequio.questionnaires.forms import AnswerForm, ask_sensitive
+from tequio.questionnaires.models import Response, Version
 from tequio.questionnaires.views.asked import questionnaire_of, version_to_edit
 from tequio.web.page import page
 
@@ -29,7 +29,7 @@ def preview(request: Request, public_id: str) -> HttpResponse:
 
 def _serve_blank_page(request: Request, version: Version) -> HttpResponse:
     language = languages.choose_language(version, request.GET.get("idioma", ""))
-    asked = version.questionnaire
+    asked, sections = version.questionnaire, queries.sections_of(version)
     return page(
         request,
         "questionnaires/blank.html",
@@ -38,6 +38,7 @@ def _serve_blank_page(request: Request, version: Version) -> HttpResponse:
         language=language,
         title=languages.say_title(version, language),
         purpose=languages.say_purpose(version, language),
-        form=AnswerForm(sections=queries.sections_of(version), language=language),
+        form=AnswerForm(sections=sections, language=language),
         profile=profile_fields(request.jurisdiction) if asked.asks_profile else {},
+        sensitive=ask_sensitive(Response(version=version, language=language), sections),
     )

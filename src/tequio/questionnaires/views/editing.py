@@ -211,6 +211,7 @@ def _describe_draft(request: Request, version: Version) -> dict[str, Any]:
         ],
         "opening": parts[: first + 1],  # no answer comes before these
         "buttons": buttons,
+        "warnings": queries.warn_of_sensitive(version, [one for one in parts if isinstance(one, Question)]),
         "most_languages": MOST_LANGUAGES,
         "later_languages": [
             (one, languages.count_lacking(version, sections, one["code"])) for one in version.languages[1:]

@@ -19,7 +19,7 @@ from tequio.kit import clock
 from tequio.kit.policy import Decision, Denied, Refused
 from tequio.people.queries import Request
 from tequio.questionnaires import actions, languages, policies, queries
-from tequio.questionnaires.forms import PageForm, ask_about
+from tequio.questionnaires.forms import PageForm, ask_about, ask_sensitive
 from tequio.questionnaires.models import Response
 from tequio.questionnaires.views import guards
 from tequio.questionnaires.views.paging import WHOLE, Pages, tell_values
@@ -59,6 +59,11 @@ class Sitting:
         return self.number in (WHOLE, self.pages.count)
 
     @property
+    def may_send(self) -> bool:
+        """Whether its page has the button that sends it all."""
+        return self.is_last or "faltan" in self.request.GET or "send" in self.request.POST
+
+    @property
     def codes(self) -> list[str]:
         """What its page shows."""
         return self.pages.list_codes(self.number) + [ABOUT] * self.is_last
@@ -79,6 +84,7 @@ class Sitting:
             request.FILES or None,
             codes=[one for one in codes if one != ABOUT],
             about=ask_about(response.version.questionnaire, response) if ABOUT in codes else None,
+            sensitive=ask_sensitive(response, self.pages.sections) if self.may_send else None,
             sections=self.pages.sections,
             response=response,
             answers=self.pages.answers,
@@ -173,7 +179,7 @@ def _take_page(sitting: Sitting) -> HttpResponse:
         return _show_page(sitting, form)
     with form.showing_refusals():
         if not _save_typed(sitting).errors and not _lacks_here(sitting, form):
-            return _go_on(sitting)
+            return _go_on(sitting, form.read_sensitive())
         form.error_title = _("The valid answers were saved. Correct what is marked: nothing that you wrote is lost.")
     return _show_page(sitting, form)
 
@@ -183,16 +189,24 @@ def _lacks_here(sitting: Sitting, form: PageForm) -> bool:
     return "send" in sitting.request.POST and bool(form.errors) and bool(sitting.list_lacking())
 
 
-def _go_on(sitting: Sitting) -> HttpResponse:
+def _send(sitting: Sitting, sensitive: dict[str, Any]) -> HttpResponse:
+    request = sitting.request
+    actions.submit_response(origin=guards.name_origin(request, sitting.response), sensitive=sensitive, **sitting.by)
+    said = _("Your answers were sent.")
+    messages.success(request, _("Thank you. Your answers were sent, and they count.") if sitting.token else said)
+    return redirect(request.path)
+
+
+def _go_on(sitting: Sitting, sensitive: dict[str, Any]) -> HttpResponse:
     """Do what the button says."""
     request, number = sitting.request, sitting.number
-    if "send" in request.POST:
-        if lacking := sitting.list_lacking():
-            return redirect(sitting.find_review(lacking[0][0]))
-        actions.submit_response(origin=guards.name_origin(request, sitting.response), **sitting.by)
-        said = _("Your answers were sent.")
-        messages.success(request, _("Thank you. Your answers were sent, and they count.") if sitting.token else said)
-        return redirect(request.path)
+    lacking = sitting.list_lacking() if "send" in request.POST else None
+    if lacking == []:
+        return _send(sitting, sensitive)
+    if any(sensitive.values()):
+        messages.warning(request, _("Sensitive answers are not kept in a draft: give them again when you send it."))
+    if lacking:
+        return redirect(sitting.find_review(lacking[0][0]))
     go = request.POST.get("step.go", "")
     if go in ("next", "back"):
         number = sitting.pages.find_neighbour(number, 1 if go == "next" else -1)
@@ -232,7 +246,7 @@ def _describe_page(sitting: Sitting, form: PageForm) -> dict[str, Any]:
         "understood": "{}" if form.is_bound else json.dumps(own),
         "lacking": lacking[:_MOST_LISTED],
         "more_lacking": len(lacking[_MOST_LISTED:]),
-        "may_send": sitting.is_last or "faltan" in request.GET,
+        "may_send": sitting.may_send,
     }
 
 

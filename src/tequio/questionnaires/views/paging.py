@@ -28,7 +28,7 @@ class Pages:
         """The questions of each page: a section is only split if it is longer than a page."""
         pages: list[list[Question]] = [[]]
         for section in self.sections:
-            questions = list(section.questions.all())
+            questions = [one for one in section.questions.all() if not one.is_sensitive]
             if pages[-1] and not _is_one_page([*pages[-1], *questions]):
                 pages.append([])
             for one in questions:

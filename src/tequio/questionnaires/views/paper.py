@@ -16,7 +16,7 @@ from tequio.kit.policy import require
 from tequio.people.models import Institution
 from tequio.people.queries import Request
 from tequio.questionnaires import actions, policies, queries
-from tequio.questionnaires.forms import PageForm, ask_about, ask_of_sheet
+from tequio.questionnaires.forms import PageForm, ask_about, ask_of_sheet, ask_sensitive
 from tequio.questionnaires.models import Response, Version
 from tequio.questionnaires.views.asked import questionnaire_of
 from tequio.questionnaires.views.paging import WHOLE, Pages
@@ -63,10 +63,14 @@ def _build_sheet(request: Request, version: Version, pages: Pages) -> PageForm:
     questionnaire = version.questionnaire
     here = Institution.objects.listed().filter(jurisdiction=request.jurisdiction).order_by("name")
     about = ask_of_sheet(version, here)
+    sheet, sensitive = Response(version=version, channel=Channel.PAPER), None
     if questionnaire.audience == Audience.ANYBODY and pages.fits_whole:
-        about |= ask_about(questionnaire, Response(version=version, channel=Channel.PAPER))
+        about |= ask_about(questionnaire, sheet)
+        sensitive = ask_sensitive(sheet, pages.sections)
     codes = pages.list_codes(WHOLE) if pages.fits_whole else []
-    return PageForm(posted(request), codes=codes, about=about, sections=pages.sections, takes_files=False)
+    return PageForm(
+        posted(request), codes=codes, about=about, sensitive=sensitive, sections=pages.sections, takes_files=False
+    )
 
 
 def _describe_sheet(request: Request, version: Version, form: PageForm) -> dict[str, Any]:
@@ -74,7 +78,8 @@ def _describe_sheet(request: Request, version: Version, form: PageForm) -> dict[
 
 
 def _enter_sheet(request: Request, version: Version, form: PageForm) -> HttpResponse:
-    made = actions.enter_response(given=form.valid_answers(), **_describe_sheet(request, version, form))
+    given, sensitive = form.valid_answers(), form.read_sensitive()
+    made = actions.enter_response(given=given, sensitive=sensitive, **_describe_sheet(request, version, form))
     said = _("Saved as %(code)s: write that on the sheet, so that nobody types it in again.")
     messages.success(request, said % {"code": made.public_id})
     return redirect(request.path)

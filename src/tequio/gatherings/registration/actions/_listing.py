@@ -9,6 +9,7 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.actions._writing import lock_gathering
+from tequio.gatherings.queries import find_least
 from tequio.gatherings.registration import queries
 from tequio.gatherings.registration.actions._letters import send_standing
 from tequio.gatherings.registration.models import Registration, Seating
@@ -25,9 +26,11 @@ from tequio.gatherings.tables.models import Table
 from tequio.gatherings.tables.queries import tables_of
 from tequio.gatherings.vocab import State
 from tequio.kit import ids
+from tequio.kit.actor import SYSTEM
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold, tidy
-from tequio.people.queries import institution_called, read_profile
+from tequio.people.actions import count_sensitive
+from tequio.people.queries import GROUPS_QUESTION, institution_called, read_profile
 
 # What is erased of a person.
 NOBODY = dict.fromkeys(
@@ -72,6 +75,15 @@ def describe_person(seating: Seating, values: Mapping[str, Any]) -> Registration
         continue
     person.code = code
     return person
+
+
+def count_groups(seating: Seating, values: Mapping[str, Any], at: datetime) -> None:
+    """Count the groups of somebody who joins a list that asks for them; the report froze that count too."""
+    gathering = seating.gathering
+    if seating.asks_groups and not gathering.is_reported:
+        place = gathering.jurisdiction
+        asked: dict[str, Any] = {"subject": gathering.urn, "questions": [GROUPS_QUESTION], "least": find_least(place)}
+        count_sensitive(jurisdiction=place, **asked, said=values, actor=SYSTEM, at=at)
 
 
 def _take_institution(person: Registration, values: Mapping[str, Any]) -> None:

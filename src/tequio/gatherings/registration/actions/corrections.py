@@ -30,7 +30,7 @@ from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
 from tequio.people.queries import read_profile
-from tequio.people.vocab import Trait
+from tequio.people.vocab import PROFILE
 from tequio.record.actions import audit
 
 _WHO = ("name", "plain_name", "email")
@@ -131,7 +131,7 @@ def _read_correction(person: Registration, values: Mapping[str, Any]) -> dict[st
         names += [*_WHERE, "needs", *(["table_id"] if "table" in values else [])]
         is_sector_lent = person.sector == (person.institution.sector if person.institution else "")
         if any(read_profile(values).values()):
-            names += Trait.values
+            names += PROFILE
         elif is_sector_lent and new.institution != person.institution:
             names.append("sector")
     return {name: getattr(new, name) for name in names}
@@ -163,7 +163,7 @@ def _lock_pair(one: Registration, other: Registration) -> tuple[Registration, Re
 def _join_counted(kept: Registration, gone: Registration, right: Registration) -> None:
     """Take what only one of them said; where they differ, what the right one says."""
     wrong = gone if right is kept else kept
-    for name in Trait.values:
+    for name in PROFILE:
         setattr(kept, name, getattr(right, name) or getattr(wrong, name))
     where = right if right.institution_name else wrong
     kept.institution, kept.other_institution = where.institution, where.other_institution

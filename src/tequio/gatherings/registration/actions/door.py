@@ -10,6 +10,7 @@ from django.db import transaction
 
 from tequio.gatherings.registration import events, policies, queries
 from tequio.gatherings.registration.actions._listing import (
+    count_groups,
     describe_person,
     lock_registration,
     lock_seating,
@@ -64,6 +65,7 @@ def admit_walk_in(*, seating: Seating, values: Mapping[str, Any], actor: Actor, 
     if not person.has_arrived:
         person.marks = {ids.public_id(): True}
     person.save()
+    count_groups(seating, values, at)
     queries.newcomers.ask(person, "", at)
     trace = events.PersonRegistered(**name_gathering(seating), registration=person.public_id, standing=person.standing)
     audit(trace, actor=actor, at=at)

@@ -17,6 +17,7 @@ from tequio.gatherings.registration.actions._listing import (
     NOBODY,
     check_address,
     count_free,
+    count_groups,
     describe_person,
     give_places,
     lock_registration,
@@ -50,6 +51,7 @@ def offer_registration(
     closes_on: date,
     keep_days: int = KEEP_DAYS,
     remind_days: int | None = None,
+    asks_groups: bool | None = None,
     actor: Actor,
     at: datetime,
 ) -> Seating:
@@ -61,13 +63,17 @@ def offer_registration(
     require(policies.can_offer_registration(actor, gathering))
     seating = queries.seating_of(gathering) or Seating(gathering=gathering)
     before, seating.remind_days = seating.remind_days, seating.remind_days if remind_days is None else remind_days
+    asked, seating.asks_groups = seating.asks_groups, seating.asks_groups if asks_groups is None else asks_groups
     if not 0 <= seating.remind_days <= MOST_REMIND_DAYS:
         raise Refused("remind_days", _BETWEEN % {"least": 0, "most": MOST_REMIND_DAYS})
     if seating.erased_at and gathering.is_coming(at):  # it was cancelled or over, and is to come again
         seating.registrations.filter(has_arrived=False).delete()
         seating.erased_at = None
     elif seating.pk and (seating.places, seating.closes_on, seating.keep_days) == (places, closes_on, keep_days):
-        if seating.remind_days != before:
+        if seating.asks_groups != asked:
+            seating.save(update_fields=["remind_days", "asks_groups"])
+            audit(events.GroupsAsked(**name_gathering(seating), is_asked=seating.asks_groups), actor=actor, at=at)
+        elif seating.remind_days != before:
             seating.save(update_fields=["remind_days"])
             audit(events.ReminderSet(**name_gathering(seating), days=seating.remind_days), actor=actor, at=at)
         return seating
@@ -88,8 +94,9 @@ def register_person(
 ) -> str | None:
     """Give somebody a place, or a turn on the waiting list, and return the secret of their private link.
 
-    `values` has name and email and, if they are told, needs, table, institution and a profile. The same name with the
-    same address only gets its mail again, and no secret: anybody could have typed them.
+    `values` has name and email and, if they are told, needs, table, institution, a profile and what
+    `sensitive_fields` hold. The same name with the same address only gets its mail again, and no secret: anybody could
+    have typed them.
     """
     seating = lock_seating(seating)
     require(policies.can_register(seating, at))
@@ -105,6 +112,7 @@ def register_person(
     move_up(seating, at)
     person.standing = Standing.PLACED if count_free(seating) else Standing.WAITING
     person.save()
+    count_groups(seating, values, at)
     queries.newcomers.ask(person, invitation, at)
     send_standing.enqueue(person.pk, "registered")
     trace = events.PersonRegistered(**name_gathering(seating), registration=person.public_id, standing=person.standing)

@@ -24,7 +24,7 @@ from tequio.kit.suppression import LEAST, hide_small
 from tequio.kit.text import fold
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import Heard
-from tequio.people.vocab import Sector, Sex, Trait
+from tequio.people.vocab import PROFILE, Sector, Sex
 
 # The ways to narrow the list at the door, by their word in the address.
 NARROWED = {
@@ -190,11 +190,11 @@ def count_attendance(gathering: Gathering) -> Turnout:
 def count_arrivals(gathering: Gathering) -> dict[int | None, Heard]:
     """Count who came through the door, table by table, in one query."""
     crowds: dict[int | None, Heard] = {}
-    for row in _group_arrivals(gathering, "table", *Trait.values):
-        crowd = crowds.setdefault(row["table"], {"total": 0, "counts": {trait: {} for trait in Trait.values}})
+    for row in _group_arrivals(gathering, "table", *PROFILE):
+        crowd = crowds.setdefault(row["table"], {"total": 0, "counts": {trait: {} for trait in PROFILE}})
         crowd["total"] += row["people"]
         for trait, counted in crowd["counts"].items():
-            for code in row[trait].split() if trait == Trait.GROUPS else filter(None, [row[trait]]):
+            if code := row[trait]:
                 counted[code] = counted.get(code, 0) + row["people"]
     return crowds
 

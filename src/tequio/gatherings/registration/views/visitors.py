@@ -38,7 +38,8 @@ def register(request: Request, public_id: str, token: str = "") -> HttpResponse:
     """Ask for a place."""
     seating = _find_terms(request, public_id)
     gathering = seating.gathering
-    form, is_open = PersonForm(posted(request), gathering=gathering), policies.can_register(seating, clock.now())
+    form = PersonForm(posted(request), gathering=gathering, seating=seating)
+    is_open = policies.can_register(seating, clock.now())
     if token:
         form.initial = dict(next(filter(None, queries.invitations.ask(seating, token)), {}))
     is_full = queries.count_list(seating)["placed"] >= seating.places

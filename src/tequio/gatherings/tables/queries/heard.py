@@ -18,7 +18,7 @@ from tequio.gatherings.vocab import UNSORTED
 from tequio.kit.share import whole_percent
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST
-from tequio.people.queries import Balance, Heard, add_heard, balance_of
+from tequio.people.queries import Balance, Heard, add_heard, add_sensitive, balance_of
 from tequio.people.queries.heard import Side
 from tequio.people.vocab import ELSEWHERE, Sex, Trait
 
@@ -38,7 +38,10 @@ class Hearing:
 
 def hear_gathering(gathering: Gathering) -> Hearing | None:
     """Return who was heard at a reported gathering: whoever came through the door, else whom its report counts."""
-    return _hear_whole(gathering, _count_crowds(gathering)) if gathering.is_reported else None
+    if not gathering.is_reported:
+        return None
+    whole = _hear_whole(gathering, _count_crowds(gathering))
+    return replace(whole, balance=whole.balance and add_sensitive(whole.balance, gathering.urn))
 
 
 def hear_table(table: Table) -> Hearing | None:
@@ -67,18 +70,13 @@ def _weigh_side(side: Side, key: int, rows: Crowds, least: int) -> Side:
     """Tell of a table no more than what the whole tells."""
     open_codes = [one.code for one in side.shares if one.count is not None]
     counted = {row: _count_codes(heard, side) for row, heard in rows.items()}
-    if side.trait == Trait.GROUPS:  # one person may be in several: each is a whole of its own
-        wholes = [[code] for code in open_codes]
-    else:
-        wholes = [open_codes + ([] if side.unsaid is None else [_UNSAID])]
-    told: dict[str, int] = {}
-    for codes in wholes:
-        cells: dict[tuple[int | None, str | None], int] = {}
-        for row, counts in counted.items():
-            cells |= {(row, code): counts[code] for code in codes}
-            cells[row, None] = rows[row]["total"] - sum(counts[code] for code in codes)
-        hidden_rows, hidden_codes = find_hidden_block(cells, least)
-        told |= {code: cells[key, code] for code in codes if key not in hidden_rows or code not in hidden_codes}
+    codes = open_codes + ([] if side.unsaid is None else [_UNSAID])
+    cells: dict[tuple[int | None, str | None], int] = {}
+    for row, counts in counted.items():
+        cells |= {(row, code): counts[code] for code in codes}
+        cells[row, None] = rows[row]["total"] - sum(counts[code] for code in codes)
+    hidden_rows, hidden_codes = find_hidden_block(cells, least)
+    told = {code: cells[key, code] for code in codes if key not in hidden_rows or code not in hidden_codes}
     said = rows[key]["total"] - told.get(_UNSAID, 0)
     percents = {code: whole_percent(Fraction(count, said)) for code, count in told.items() if said and code}
     shares = [replace(one, count=told.get(one.code), percent=percents.get(one.code)) for one in side.shares]

@@ -15,10 +15,10 @@ from django.db.models import Count, Max, Min, Q, QuerySet
 
 from tequio.kit.actor import Actor, System
 from tequio.kit.suppression import count_in_steps, round_count
-from tequio.people.queries import Balance, Heard, Officer, add_heard, balance_of
+from tequio.people.queries import GROUPS_QUESTION, Balance, Heard, Officer, add_heard, add_sensitive, balance_of
 from tequio.people.vocab import COORDINATION
-from tequio.questionnaires.models import Questionnaire, Response
-from tequio.questionnaires.queries import rules_of
+from tequio.questionnaires.models import Question, Questionnaire, Response
+from tequio.questionnaires.queries import list_sensitive, rules_of
 from tequio.questionnaires.results.models import Snapshot
 from tequio.questionnaires.results.queries.counting import (
     Counts,
@@ -81,14 +81,31 @@ def results_of(
         counts = _count_all(snapshot) if is_exact else advance_snapshot(snapshot, least).shown
     tell: Teller = _tell_exactly if is_exact else partial(_tell_rounded, secret_of(questionnaire), least)
     heard, balance = add_heard(*filter(None, [counts.get("heard")])), None
-    if questionnaire.asks_profile and heard["total"]:
-        rounding = None if is_exact else tell
-        place, day = questionnaire.jurisdiction, _find_closing_day(questionnaire)
-        balance = balance_of(heard, place, questionnaire.population, least=least, tell=rounding, on=day)
     questions, counted = published_questions(questionnaire), counts.get("responses", 0)
+    if heard["total"]:
+        rounding = None if is_exact else tell
+        balance = _weigh_heard(questionnaire, questions, heard, least, rounding, is_whole=responses is None)
+    questions = [one for one in questions if not one.is_sensitive]
     tables = lay_tables(questions, counts.get("questions", {}), tell, is_exact=is_exact, least=least, counted=counted)
     on_paper = tell("paper", counts.get("paper", 0))
     return Results(questionnaire, counted, on_paper, is_exact, least, tables, heard, balance)
+
+
+def _weigh_heard(
+    asked: Questionnaire, questions: list[Question], heard: Heard, least: int, tell: Teller | None, *, is_whole: bool
+) -> Balance | None:
+    """Return who was heard. What is sensitive is rounded even for the coordination, which knows who answered when."""
+    newest = {one.code: one for one in reversed(questions) if one.is_sensitive}
+    apart = list_sensitive(asked, (one for one in questions if newest.get(one.code) is one))
+    if not (asked.asks_profile or apart):
+        return None
+    told: Heard = heard if asked.asks_profile else {"total": heard["total"], "counts": {}}
+    balance = balance_of(
+        told, asked.jurisdiction, asked.population, least=least, tell=tell, on=_find_closing_day(asked)
+    )
+    apart += [GROUPS_QUESTION] * (not asked.asks_groups)  # what was counted stays, though it is asked no more
+    rounded = partial(_tell_rounded, secret_of(asked), least)
+    return add_sensitive(balance, asked.urn, apart, tell=rounded) if is_whole else balance
 
 
 def _find_closing_day(questionnaire: Questionnaire) -> date | None:

@@ -56,7 +56,7 @@ def take_responses(request: Request, public_id: str, form: str) -> HttpResponseB
 
 def _read_wish(request: Request, public_id: str, shape: str, *, may_manage: bool) -> _Wish:
     asked = get_object_or_404(questionnaires_of(request.jurisdiction, request.actor), public_id=public_id)
-    questions = queries.published_questions(asked)
+    questions = [one for one in queries.published_questions(asked) if not one.is_sensitive]
     responses = responses_of(asked, request.actor).filter(merged_into=None, erased_at=None)
     has_names = asked.naming != Naming.ANONYMOUS or not queries.is_of_people(asked)
     named = exports.columns(questions, with_names=may_manage and has_names)
