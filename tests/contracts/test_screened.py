@@ -16,6 +16,9 @@ import pytest
 from django.db import connection
 
 from tequio.config.api import root
+from tequio.contributions.finds import queries as finds
+from tequio.contributions.finds.models import Sweep
+from tequio.contributions.finds.tasks import search_typed_texts
 from tests.contracts import rooms
 from tests.contracts.hurry import Answer, Form, Walk, name_address
 from tests.contracts.test_pages import TABLES, asked
@@ -99,6 +102,26 @@ def test_every_public_form_points_out_personal_data_and_masks_it(standing: Simpl
         if (form.name, name) not in EXEMPT and (form.shown_at, name) not in screened
     )
     nobody(f"{name} offers no field {field}" for name, field in listed if (name, field) not in offered)
+
+
+@pytest.mark.slow
+@pytest.mark.django_db
+def test_a_curp_in_any_table_that_is_searched_comes_before_its_coordination(standing: SimpleNamespace) -> None:
+    planted = set()
+    for texts in finds.list_typed_texts():
+        rows = texts.model._base_manager.filter(**{texts.place: standing.jurisdiction})
+        for row in list(texts.keep_public(rows))[:1]:
+            rows.filter(pk=row.pk).update(**{texts.columns[0]: TYPED})
+            planted.add((texts.table, row.pk))
+    Sweep.objects.all().delete()
+
+    search_typed_texts.call()
+
+    found = [one for one in finds.list_found(standing.jurisdiction) if one.data[0].text == CURP]
+    assert {(one.texts.table, one.row.pk) for one in found} == planted
+    assert len(planted) == len(finds.list_typed_texts())
+    walk = Walk(standing)
+    assert {walk.ask("coordination", one.texts.address(one.row)).status for one in found} == {200}
 
 
 def test_what_is_not_searched_says_why() -> None:

@@ -7,7 +7,7 @@ from tequio.ark.events import ArkStaged
 from tequio.ark.vocab import Stage
 from tequio.catalogue.erasure.events import ErasureRepeated
 from tequio.catalogue.events.versions import VersionErased
-from tequio.contributions.events import ContributionErased, CopiesErased
+from tequio.contributions.events import ContributionErased, ContributionMasked, CopiesErased
 from tequio.kit.heard import Heard, Reactions
 from tequio.people.rights.events import PersonErased, PersonErasedAgain
 from tequio.record.events import EntryErased
@@ -27,5 +27,5 @@ def forget_arks(heard: Heard) -> None:
 REACTIONS: Reactions = {
     ArkStaged: [queue_ark],
     **{one: [forget_arks] for one in (ContributionErased, CopiesErased, EntryErased, ErasureRepeated, VersionErased)},
-    **{one: [forget_arks] for one in (PersonErased, PersonErasedAgain)},
+    **{one: [forget_arks] for one in (ContributionMasked, PersonErased, PersonErasedAgain)},
 }

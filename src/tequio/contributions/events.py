@@ -31,6 +31,7 @@ _WITHDRAWN = {"state": just("withdrawn"), **_NO_WORDS, **_NO_GROUPS}
 _ERASED = {name: if_so("keeps_text", UNCHANGED, gone) for name, gone in _WITHDRAWN.items()} | {
     name: just("") for name in SIGNATURE
 }
+_MASKED = {name: if_so(f"erases_{name}", just(""), UNCHANGED) for name in SIGNATURE}
 _SUBMITTED = {"origin": just("site"), "entered_by": just(None)}
 # Points that are made anew stand in no group and changed nothing; who answers them is not told again.
 _NEW_POINTS = {
@@ -175,6 +176,20 @@ class ContributionEdited(Fact):
 
     thing: str
     contribution: str
+
+
+class ContributionMasked(Fact):
+    """Coordination masked personal data in a text. The masked words are withheld; all earlier ones are erased."""
+
+    name = "contributions.contribution-masked"
+    topic = Topic.PARTICIPATION
+    sentence = _("%(actor)s masked personal data in what somebody wrote about “%(thing)s”.")
+    shown = (Shown("contributions", key=_ONE, says=_MASKED, withheld={"text": True}, erased={"text": _WITHDRAWN}),)
+
+    thing: str
+    contribution: str
+    erases_name: bool
+    erases_source: bool
 
 
 class PointsSeparated(Fact):

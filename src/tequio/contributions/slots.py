@@ -15,6 +15,7 @@ from django.utils.translation import gettext_lazy
 
 from tequio.contributions import actions, exports, queries, tasks
 from tequio.contributions.events import ContributionErased
+from tequio.contributions.finds import slots as finds
 from tequio.contributions.matrix import slots as matrix
 from tequio.contributions.models import Contribution, ContributionQuerySet, Thread, thread_url
 from tequio.contributions.queries.speaking import find_answerable
@@ -52,6 +53,7 @@ def fill() -> None:
     matrix.fill()
     workbooks.fill()
     voices.fill()
+    finds.fill()
     page.footer.add(error_report_link)
     files.visibility.add(queries.files_visible)
     files.judges.add(queries.files_judged)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from django.urls import URLPattern, path, re_path
 
+from tequio.contributions.finds import urls as finds
 from tequio.contributions.matrix import urls as matrix
 from tequio.contributions.views import answering, private, reading, rules, speaking
 from tequio.contributions.voices import urls as voices
@@ -19,6 +20,7 @@ urlpatterns: list[URLPattern] = [
     *matrix.urlpatterns,
     *workbooks.urlpatterns,
     *voices.urlpatterns,
+    *finds.urlpatterns,
     path("aportes/reportar-error/", speaking.report_error, name="report_error"),
     path("aportes/<str:token>/", private.follow_up, name="follow_up"),
     path("aportes/<str:token>/borrar/", private.erase, name="erase"),

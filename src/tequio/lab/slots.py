@@ -6,7 +6,7 @@ from contextlib import suppress
 from datetime import datetime
 from typing import Any
 
-from django.db.models import Q
+from django.db.models import CharField, Q, TextField
 from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
@@ -14,6 +14,7 @@ from tequio.catalogue.erasure.queries import forgetters, quoting_tables
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import citers
 from tequio.catalogue.queries.places import PART_CODE
+from tequio.contributions.finds.queries import TypedTexts, typed_texts
 from tequio.kit import finding
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.dataset import open_tables
@@ -32,6 +33,7 @@ from tequio.lab.pilots import slots as pilots
 from tequio.lab.programme import slots as programme
 from tequio.lab.questions import slots as questions
 from tequio.lab.stories import slots as stories
+from tequio.lab.vocab import State, Writer
 from tequio.people import queries as people
 from tequio.people.electoral.queries import Outlet, outlets
 from tequio.people.models import Jurisdiction, User
@@ -69,6 +71,7 @@ _FINDABLE = finding.Source(
 
 def fill() -> None:
     """Let each subject speak, in the order of the front page; and speak in the slots of the rooms below."""
+    typed_texts.add(list_typed_texts)
     charts.fill()
     questions.fill()
     stories.fill()
@@ -133,3 +136,16 @@ def erase_credit_again(type: str, body: dict[str, Any]) -> None:
     if type in (events.CreditErased.name, events.WorkWithdrawn.name):
         for work in Work.objects.filter(public_id=parse(body["subject"]).id):
             actions.erase_credit(work=work, actor=SYSTEM, at=datetime.fromisoformat(body["at"]))
+
+
+def list_typed_texts() -> list[TypedTexts]:
+    """Name what people write in the kinds of works that are not the coordination's own."""
+    return [
+        TypedTexts(kind, kind.PLURAL, (*_list_worded(kind), "credit"), lambda rows: rows.filter(state=State.PUBLISHED))
+        for kind in list_kinds().values()
+        if kind.WRITER is not Writer.COORDINATION
+    ]
+
+
+def _list_worded(kind: type[Work]) -> list[str]:
+    return [name for name in kind.TOLD if type(kind._meta.get_field(name)) in (CharField, TextField)]

@@ -32,7 +32,7 @@ from tequio.consultations.clarity.events import ClaritySurveyWithdrawn
 from tequio.consultations.deliveries.events import ProgrammeWithdrawn
 from tequio.consultations.events import CallWithdrawn
 from tequio.consultations.priorities.events import RankingWithdrawn
-from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden
+from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden, ContributionMasked
 from tequio.diagnostics.events import BriefWithdrawn, DiagnosisReopened, DiagnosisWithdrawn
 from tequio.diagnostics.requests.events import RequestReportWithdrawn
 from tequio.drafting.events import DraftWithdrawn
@@ -88,7 +88,7 @@ LARGE, STALE = 30, timedelta(hours=1)
 TAKEN_BACK = (
     DiagnosisReopened, GatheringReportWithdrawn,
     ContributionEdited, CopyRemoved, DraftWithdrawn, SheetWithdrawn, WorkWithdrawn, CycleWithdrawn,
-    ApproachRemoved, NetworkRemoved, PopulationRemoved,
+    ContributionMasked, ApproachRemoved, NetworkRemoved, PopulationRemoved,
     AllyHidden, CommitmentWithdrawn, ContactEnded, ContactForgotten, ContactPublished, ContributionErased,
     ContributionHidden, DatasetWithdrawn, EntryErased, InstitutionRemoved, InterestRemoved, ItemWithdrawn,
     LetterWithdrawn, LineWithdrawn, MaterialWithdrawn, OrganisationWithdrawn,

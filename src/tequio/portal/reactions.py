@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from tequio.catalogue.erasure.events import ErasureRepeated
 from tequio.catalogue.events.versions import VersionErased
-from tequio.contributions.events import ContributionErased, CopiesErased
+from tequio.contributions.events import ContributionErased, ContributionMasked, CopiesErased
 from tequio.jobs.actions import clear_journal
 from tequio.kit import clock
 from tequio.kit.event import Fact
@@ -80,6 +80,7 @@ def refresh_tally(heard: Heard) -> None:
 REACTIONS: Reactions = {
     **{event: [forget_download] for event in dataset.TAKEN_BACK},
     ContributionErased: [forget_words],
+    ContributionMasked: [forget_words],
     CopiesErased: [forget_words],  # also after a restore, when no fact is stated again
     EntryErased: [forget_words],
     ErasureRepeated: [forget_words],

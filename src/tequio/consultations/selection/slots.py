@@ -16,8 +16,11 @@ from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.queries import PagePart
 from tequio.consultations.selection import actions, policies, queries
 from tequio.consultations.selection.lists import RANKING, describe_rulings
+from tequio.consultations.selection.models import Dossier
 from tequio.contributions import queries as contributions
+from tequio.contributions.finds.queries import TypedTexts, typed_texts
 from tequio.contributions.models import Contribution
+from tequio.contributions.vocab import State as Spoken
 from tequio.kit import finding
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.dataset import open_tables
@@ -33,6 +36,7 @@ from tequio.web.ways import Link
 
 def fill() -> None:
     """Speak in the slots below."""
+    typed_texts.add(list_typed_texts)
     record.resolvers.add(queries.resolve_urns)
     finding.add_rows(
         "committee",
@@ -112,4 +116,18 @@ def list_scores_owed(officer: Officer, _at: datetime) -> Sequence[Duty]:
             is_awaited=True,
         )
         for (key, title), n in queries.count_owed(officer).items()
+    ]
+
+
+def list_typed_texts() -> list[TypedTexts]:
+    """Name what a proposal says to the criteria; it is hidden with the proposal."""
+    return [
+        TypedTexts(
+            Dossier,
+            _("Dossier"),
+            ("statements",),
+            lambda rows: rows.filter(proposal__contribution__state=Spoken.SHOWN),
+            "proposal__consultation__jurisdiction",
+            lambda row: row.proposal.contribution.get_absolute_url(),
+        )
     ]

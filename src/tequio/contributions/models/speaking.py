@@ -26,6 +26,7 @@ from tequio.kit import ids, urn
 from tequio.kit.clock import now
 from tequio.people.models import Jurisdiction, Office, User
 from tequio.record import queries as record
+from tequio.tables.personal.prose import MASK
 
 
 class Rules(models.Model):
@@ -163,7 +164,7 @@ class Contribution(models.Model):
     answered_at = models.DateTimeField(null=True, blank=True)
     # The entry of the record that holds its salted digests.
     fact = models.UUIDField(null=True, blank=True)
-    # When its author last edited its text, and the entry that holds the digest of that text.
+    # When its author last edited its text, and the entry that holds the digest of the edited or masked text.
     edited_at = models.DateTimeField(null=True, blank=True)
     edit = models.UUIDField(null=True, blank=True)
 
@@ -203,6 +204,10 @@ class Contribution(models.Model):
     @property
     def is_hidden(self) -> bool:
         return self.state == State.HIDDEN
+
+    @property
+    def has_mask(self) -> bool:
+        return MASK in self.text
 
     @property
     def is_withdrawn(self) -> bool:

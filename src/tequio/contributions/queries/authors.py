@@ -10,7 +10,7 @@ from uuid import UUID
 from django.db.models import Max, Q
 from django.http import HttpRequest
 
-from tequio.contributions.events import ContributionEdited
+from tequio.contributions.events import ContributionEdited, ContributionMasked
 from tequio.contributions.models import Contribution, Rules, Voice, VoiceLink
 from tequio.contributions.queries.speaking import contributions_with_details
 from tequio.contributions.vocab import SAME_VOICE, VOICE_MINUTES, State
@@ -21,6 +21,7 @@ from tequio.kit.text import fold
 from tequio.record import queries as record
 
 _IN_SESSION = "voice"
+_REWORDINGS = (ContributionEdited.name, ContributionMasked.name)
 
 
 @dataclass(frozen=True)
@@ -41,15 +42,15 @@ def find_longest_title(contribution: Contribution, at: datetime) -> int:
 
 
 def list_edits(contribution: Contribution) -> list[str]:
-    """Return the ids of the entries that tell of edits of a contribution."""
-    entries = record.entries_of(contribution.thread.subject).filter(type=ContributionEdited.name)
+    """Return the ids of the entries that tell of edits of a contribution, or of its masking."""
+    entries = record.entries_of(contribution.thread.subject).filter(type__in=_REWORDINGS)
     return [said.id for one in entries if (said := one.stated) and said.data["contribution"] == contribution.urn]
 
 
 def find_edited(event_id: UUID) -> Contribution | None:
     """Return the contribution of whose edit an entry tells."""
     entry = record.entry(str(event_id))
-    if entry is None or entry.stated is None or entry.stated.type != ContributionEdited.name:
+    if entry is None or entry.stated is None or entry.stated.type not in _REWORDINGS:
         return None
     named = urn.parse(entry.stated.data["contribution"]).id
     return Contribution.objects.select_related("thread__jurisdiction").filter(public_id=named).first()

@@ -57,6 +57,7 @@ erasers: Slot[[Contribution, datetime], None] = Slot("contributions.erasers")
 MODERATED = (
     events.ContributionHidden.name,
     events.ContributionRestored.name,
+    events.ContributionMasked.name,
     events.ContributionErased.name,
     EntryErased.name,
 )
@@ -221,7 +222,7 @@ def copies_by_entry(contribution: Contribution) -> dict[UUID, set[str]]:
     """Name the personal values that a contribution holds, by the entry that proves them: an edited text has its own."""
     held, first, edit = copies_in(contribution), contribution.fact, contribution.edit
     if first is None:
-        return {}
+        return {edit: held & {"text"}} if edit else {}
     return {first: held - {"text"}, edit: held & {"text"}} if edit else {first: held}
 
 

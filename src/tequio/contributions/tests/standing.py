@@ -7,10 +7,15 @@ from types import SimpleNamespace
 from typing import Any
 
 from tequio.contributions import actions
+from tequio.contributions.finds.actions import search_texts
+from tequio.contributions.finds.models import Find
+from tequio.contributions.finds.queries import CONTRIBUTIONS
 from tequio.contributions.matrix import actions as matrix
 from tequio.contributions.tests import worlds, worlds_matrix, worlds_workbooks
+from tequio.kit.actor import SYSTEM
 
 AFTER = ("plans", "tracking")
+_DISPUTE = "Nadie contesta el 81 0000 0001."
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -25,7 +30,9 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     world.asked = actions.edit_contribution(contribution=world.asked, **edited, at=at)
     world.moderated, _token = worlds.ask(world, world.lab, at, **said)
     worlds.hide(world.moderated, world.coordination, at)
-    world.disputed, _token = worlds.ask(world, world.accepted, at, kind="dispute", **said)
+    world.disputed, _token = worlds.ask(world, world.accepted, at, kind="dispute", **said | {"text": _DISPUTE})
+    search_texts(texts=CONTRIBUTIONS, actor=SYSTEM, at=at)
+    world.find = Find.objects.get(table=CONTRIBUTIONS.table, row=world.disputed.pk)
     world.reported, world.reported_token = worlds.report(world, at, text="Un error.")
     worlds_matrix.stand(world, at)
     _speak_in_review(world, at)

@@ -24,6 +24,7 @@ from tequio.kit.policy import require
 from tequio.people.queries import Officer, Request
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.tables.personal.prose import find_personal
 from tequio.web.forms import notice_edited_words, showing_refusals
 from tequio.web.page import page
 
@@ -135,6 +136,7 @@ def _show_contribution(
         context |= _offer_answering(request, found, answered or {})
     if may_moderate and not found.is_hidden and not found.is_error:
         context["hide_form"] = HideForm()
+        context["may_mask"] = any(map(find_personal, (found.text, found.name, found.source)))
     return page(request, "contributions/contribution.html", **(context | bound))
 
 

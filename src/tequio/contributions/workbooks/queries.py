@@ -10,7 +10,13 @@ from functools import cached_property
 
 from django.db.models import Count, QuerySet
 
-from tequio.contributions.events import ContributionEdited, ContributionErased, ContributionHidden, CopiesErased
+from tequio.contributions.events import (
+    ContributionEdited,
+    ContributionErased,
+    ContributionHidden,
+    ContributionMasked,
+    CopiesErased,
+)
 from tequio.contributions.matrix import queries as matrix
 from tequio.contributions.models import Contribution, Point, Thread, Voice
 from tequio.contributions.vocab import Origin, Passage
@@ -25,7 +31,7 @@ from tequio.people.queries import InstitutionNames, Officer, tenures_at
 from tequio.record import queries as record
 from tequio.record.events import EntryErased
 
-TAKEN_BACK = (ContributionEdited, ContributionErased, ContributionHidden, CopiesErased, EntryErased)
+TAKEN_BACK = (ContributionEdited, ContributionErased, ContributionHidden, ContributionMasked, CopiesErased, EntryErased)
 _NUMBER = re.compile(r"\D{0,16}?(\d+)(?=[:.])")  # as a label begins: "Paragraph 3: …"
 
 

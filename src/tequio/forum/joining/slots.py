@@ -9,6 +9,7 @@ from django.db.models import F
 from django.utils.translation import gettext as _
 from django.utils.translation import gettext_lazy
 
+from tequio.contributions.finds.queries import TypedTexts, typed_texts
 from tequio.forum import queries as bodies
 from tequio.forum.joining import actions, queries, tasks
 from tequio.forum.joining.events import InterestRemoved
@@ -36,6 +37,7 @@ from tequio.web import page
 
 def fill() -> None:
     """Speak in the slots below."""
+    typed_texts.add(list_typed_texts)
     outlets.add(lambda: OUTLET)
     bodies.body_panels.add(show_appeals)
     waiting_matters.add(list_waiting_interests)
@@ -135,3 +137,9 @@ OUTLET = Outlet(
     describe_appeal,
     {"forum:draft_appeal", "forum:change_appeal"},
 )
+
+
+def list_typed_texts() -> list[TypedTexts]:
+    """Name what the public register shows of a group's own words."""
+    worded, name = ("applicant", "legal_basis"), _("Expressions of interest")
+    return [TypedTexts(Interest, name, worded, lambda rows: rows.filter(is_listed=True), "appeal__body__jurisdiction")]

@@ -8,6 +8,7 @@ from datetime import datetime
 from django.db.models import Q
 from django.utils.translation import gettext as _
 
+from tequio.contributions.finds.queries import TypedTexts, typed_texts
 from tequio.copies.queries import Citation, citations
 from tequio.kit import finding
 from tequio.kit.actor import SYSTEM
@@ -20,12 +21,13 @@ from tequio.practices.applications.queries import erasers
 from tequio.practices.bank import actions, policies, queries
 from tequio.practices.bank.lists import PRACTICES
 from tequio.practices.bank.models import PracticeCopy, PracticeSheet
-from tequio.practices.bank.vocab import SheetState
+from tequio.practices.bank.vocab import TEXTS, SheetState
 from tequio.record import queries as record
 
 
 def fill() -> None:
     """Speak in the slots below."""
+    typed_texts.add(list_typed_texts)
     record.resolvers.add(queries.resolve_urns)
     finding.sources.add(queries.findable_sheets)
     dictionaries.add(lambda: PRACTICES.fields)
@@ -68,4 +70,20 @@ def list_duties(officer: people.Officer, _at: datetime) -> list[Duty]:
             is_awaited=one.is_public,
         )
         for one in found.order_by("pk")
+    ]
+
+
+def list_typed_texts() -> list[TypedTexts]:
+    """Name what comes to the bank from applications, and from whoever copied a practice."""
+    worded = ("title", "author", *dict.fromkeys(name for names in TEXTS.values() for name in names))
+    return [
+        TypedTexts(PracticeSheet, _("Bank of practices"), worded, lambda rows: rows.filter(state=SheetState.PUBLISHED)),
+        TypedTexts(
+            PracticeCopy,
+            _("Bank of practices"),
+            ("organisation", "place", "text"),
+            lambda rows: rows.filter(is_accepted=True, sheet__state=SheetState.PUBLISHED),
+            "sheet__jurisdiction",
+            lambda row: row.sheet.get_absolute_url(),
+        ),
     ]
