@@ -139,8 +139,6 @@ class Shown:
     has_page: bool = False
     # What is so once a value that the entry withheld is erased, by the name of the value.
     erased: Mapping[str, Sources] = field(default_factory=dict)
-    # Fields of `cites` that an erasure of the entry empties, in each row of its subject that has the same words.
-    emptied: tuple[str, ...] = ()
     # What an object of the list says of itself if no fact of its own tells it.
     others: Mapping[str, Any] = field(default_factory=dict)
     # Fields whose words the fact withholds under the same name, and whether there always are some: the object gives
@@ -150,6 +148,8 @@ class Shown:
     files: Mapping[str, Callable[[Body], Any]] = field(default_factory=dict)
     # Fields that repeat a part of what another one says.
     within: Mapping[str, str] = field(default_factory=dict)
+    # Fields of `cites` that an erasure of the entry empties, in each row of its subject that has the same words.
+    emptied: tuple[str, ...] = ()
 
 
 NOWHERE = ""
