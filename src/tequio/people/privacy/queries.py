@@ -68,7 +68,7 @@ def write_sections(place: Jurisdiction, stated: Mapping[str, Any]) -> list[dict[
             stated and _("Each change is published on this page, with its date. Earlier versions stay readable."),
         ),
     ]
-    return [one for one in sections if one["texts"]]
+    return [one for one in sections if one["texts"] or "kinds" in one]
 
 
 def describe_transfers(stated: Mapping[str, Any]) -> str:
@@ -109,7 +109,7 @@ def _describe_consent(*, is_exempt: bool) -> str:
 
 def _list_sensitive(kinds: list[dict[str, Any]]) -> str:
     names = "; ".join(one["name"] for one in kinds if one["is_sensitive"])
-    return _("These data are sensitive: %(names)s.") % {"names": names} if names else _("No sensitive data are asked.")
+    return _("These data are sensitive: %(names)s.") % {"names": names} if names else ""
 
 
 def _make_section(title: str, *texts: Any, **more: Any) -> dict[str, Any]:

@@ -34,6 +34,7 @@ def show_notice(request: Request, number: int | None = None) -> HttpResponse:
         notice=notice,
         sections=notice.sections if notice else queries.write_sections(place, {}),
         versions=versions,
+        is_numbered=number is not None,
         is_replaced=notice and notice != versions[0],
         changes=queries.list_changes(place),
         may_publish=policies.can_publish_notice(request.actor, place),

@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import json
 from dataclasses import replace
 from datetime import timedelta
+from types import SimpleNamespace
 
 import pytest
 from django.db import connection
@@ -13,6 +15,7 @@ from lxml import html
 
 from tequio.kit import personal
 from tequio.kit.personal import PersonalData
+from tequio.people.demo import TELLERS
 from tequio.people.models import Jurisdiction
 from tequio.people.privacy.actions import publish_notice
 from tequio.people.privacy.models import PrivacyNotice
@@ -154,3 +157,16 @@ def test_a_place_links_its_own_notice_and_still_names_who_answers(world, registe
     assert chief.post(FORM, short | own).status_code == 302
     assert all(f'href="{own["own_url"]}"' in client.get(url).text for url in (PAGE, ASKING))
     assert chief.get(FORM).context["form"]["own_url"].value() == own["own_url"]
+
+
+@pytest.mark.parametrize("name", ["mexico", "nuevo-leon"])
+def test_the_notice_of_the_demo_is_marked_as_an_example(name, world, at, client, settings, pytestconfig):
+    story = json.loads((pytestconfig.rootpath / f"demo/people/{name}.json").read_bytes())
+    (told,) = (line[3] for line in story if line[2] == "privacy_notice")
+    settings.IS_DEMO = True
+
+    plan = SimpleNamespace(jurisdiction=world.jurisdiction)
+    TELLERS["privacy_notice"](plan, told, {"actor": world.coordination, "at": at})
+
+    assert "no lo emitió ninguna institución" in read(client, PAGE)
+    assert "Institución de ejemplo" in read_short(client, ASKING)
