@@ -55,8 +55,8 @@ def tell_answers(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, An
         for text in [*words, *[""] * (count - len(words))]:
             given = {"tema": asking.Given(choices=[option]), "necesidad": asking.Given(text=text)}
             profile = {trait: lot.choice(codes) for trait, codes in _PEOPLE.items()}
-            said = {"given": given, "profile": profile, "sensitive": profile | {"sensitive_consent": True}}
-            asking.enter_response(version=version, channel=told["channel"], **said, **who)
+            said: dict[str, Any] = {"profile": profile, "sensitive": profile | {"sensitive_consent": True}}
+            asking.enter_response(version=version, given=given, channel=told["channel"], **said, **who)
 
 
 def tell_duplicate(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:

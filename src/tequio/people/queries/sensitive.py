@@ -49,7 +49,7 @@ class Checkbox(forms.CheckboxInput):
         super().__init__()
         self.name, self.guarded = name, guarded
 
-    def value_from_datadict(self, data: Mapping[str, Any], files: Any, name: str) -> bool | None:
+    def value_from_datadict(self, data: Mapping[str, Any], files: Any, name: str) -> Any:
         """Return None where it is not ticked and something that it guards was said."""
         if super().value_from_datadict(data, files, name):
             return True
