@@ -18,7 +18,7 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.part import list_off
 from tequio.kit.personal import PersonalData, list_personal_data
 from tequio.people.models import Jurisdiction
-from tequio.web.privacy import describe_kind, describe_kinds
+from tequio.web.register import describe_kind, describe_kinds
 from tequio.web.ways import Link
 
 

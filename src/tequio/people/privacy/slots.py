@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from tequio.people import queries as people
 from tequio.people.privacy import policies, queries
 from tequio.web import page
-from tequio.web.privacy import place_notices
+from tequio.web.register import place_notices
 from tequio.web.ways import Link
 
 

@@ -26,8 +26,8 @@ from tequio.kit.personal import list_personal_data
 from tequio.web.accent import write_sheet
 from tequio.web.forms import list_typed
 from tequio.web.page import closed_to_crawlers, page
-from tequio.web.privacy import describe_kinds, place_notices
 from tequio.web.problems import answer_problem, wants_problem
+from tequio.web.register import describe_kinds, place_notices
 from tequio.web.views import samples
 
 WORKER = settings.PACKAGE / "web" / "css" / "worker.js"
