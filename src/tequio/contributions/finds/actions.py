@@ -89,8 +89,9 @@ def mask_again(*, contribution: Contribution, actor: Actor, at: datetime) -> Non
     changed = _mask_values(contribution, (), at)
     if not changed:
         return
-    about = {"tenant": contribution.thread.jurisdiction.urn, "subject": contribution.thread.subject}
-    audit(CopiesErased(**about, contribution=contribution.urn, values=tuple(sorted(changed))), actor=actor, at=at)
+    place, subject = contribution.thread.jurisdiction.urn, contribution.thread.subject
+    trace = CopiesErased(tenant=place, subject=subject, contribution=contribution.urn, values=tuple(sorted(changed)))
+    audit(trace, actor=actor, at=at)
 
 
 def _find_masked(text: str, left: Collection[str]) -> list[prose.Find]:

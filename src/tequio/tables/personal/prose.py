@@ -177,8 +177,8 @@ def _name_account(said: str, digits: str, before: str, *, is_other: bool) -> str
         return CLABE if (place.named or is_shaped) and kinds.CLABE.judge(digits, place) >= Verdict.CHECKED else ""
     if HEADERS[CARD].search(before) and card.has_network(digits) and not _COUNTING.search(before):
         return CARD
-    is_shaped = not is_other and said.count(".") != 1 and re.fullmatch(card.SHAPE, " ".join(said.split()))
-    return CARD if is_shaped and card.is_valid(digits) else ""
+    is_written = not is_other and said.count(".") != 1 and re.fullmatch(card.SHAPE, " ".join(said.split()))
+    return CARD if is_written and card.is_valid(digits) else ""
 
 
 def _is_telephone(said: str, before: str, *, is_part: bool, is_other: bool) -> bool:
