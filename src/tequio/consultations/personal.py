@@ -55,6 +55,7 @@ REGISTER = (
         stays=_("Nothing says which answer was yours, so it cannot be taken out of the count."),
         tables=(Table(SensitiveCount, internal=("subject", "question", "counts", "batch")),),
         is_sensitive=True,
+        routes=("gatherings:register", "questionnaires:answer", "consultations:proposal"),
     ),
     PersonalData(
         code="dossiers",

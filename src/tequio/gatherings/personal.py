@@ -89,6 +89,6 @@ REGISTER = (
         period=_("It is erased with your registration or your booking."),
         stays=_("None of it stays once your registration or your booking is erased."),
         is_sensitive=True,
-        routes=("gatherings:register", "gatherings:register_invited", "gatherings:correct_own"),
+        routes=("gatherings:register", "gatherings:register_invited", "gatherings:correct_own", "lab:book_space"),
     ),
 )

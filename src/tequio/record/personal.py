@@ -36,7 +36,10 @@ REGISTER = (
         "backups",
         name=_("Backups and technical logs"),
         whose=_("Everybody who uses the site."),
-        what=_("A copy of all that the site keeps; the server may also note the address of your connection."),
+        what=_(
+            "A copy of all that the site keeps. To count tries, a scrambled mark of your connection, for a day; the "
+            "server may also note its address."
+        ),
         purpose=_("To recover from a failure, and to resist attacks."),
         period=_("Until newer ones replace them."),
         stays=_("A backup is never edited. If one is restored, the site repeats your erasure."),

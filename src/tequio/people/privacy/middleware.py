@@ -17,6 +17,7 @@ from tequio.people.privacy import queries
 _FORM = re.compile(rb'<form\b[^>]*\bmethod="post".*?(?=</form>)', re.DOTALL)
 _ACTION = re.compile(rb'<form\b[^>]*\saction="(/[^"?#]*)')
 _TRAP = re.compile(rb'name="website"[^>]* tabindex="-1"')  # of a TrappedForm
+_ADDED = re.compile(rb'<details class="[^"]*\bshort-notice\b')
 _FIELD = re.compile(rb'<textarea|<select|<input\b(?![^>]*type="hidden")')
 
 
@@ -30,7 +31,7 @@ def add_short_notice(get_response: Callable[[Any], HttpResponse]) -> Callable[[A
         html = response.content
         end = html.rfind(b"</main>") if b"</main>" in html else len(html)
         forms = list(_FORM.finditer(html, max(html.find(b"<main"), 0), end))
-        if not forms:
+        if not forms or _ADDED.search(html):  # a kept answer comes back with it
             return response
         here = request.resolver_match.view_name
         filled = {form: _find_route(form[0]) or here for form in forms if _FIELD.search(form[0])}

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from dataclasses import replace
 from datetime import timedelta
 from types import SimpleNamespace
@@ -131,6 +132,15 @@ def test_the_warning_costs_the_desk_no_query(world, client_of):
         assert warn_of_notice(request)
 
     assert len(asked) == 0
+
+
+def test_a_refused_form_that_is_shown_again_has_one_short_notice(world, client):
+    url = reverse("people:my_data")
+    sent = dict(re.findall(r'name="(sent_once)" value="([^"]+)"', client.get(url).text), email="no es un correo")
+
+    kept = client.post(url, sent, headers={"Sec-Fetch-Mode": "navigate"})["Location"]
+
+    assert client.get(kept).text.count("short-notice") == 1
 
 
 def test_the_short_notice_says_what_is_known_before_and_after_publishing(register, publish, client):
