@@ -22,5 +22,6 @@ REGISTER = (
         public=_("Anybody can download the copy."),
         stays=_("This site cannot erase the copies that others downloaded before."),
         tables=(Table(Ark, internal=("blob",)), Table(Relic, internal=("title", "words", "blob"))),
+        folders=("files", "downloads"),
     ),
 )

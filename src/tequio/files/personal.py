@@ -16,8 +16,11 @@ REGISTER = (
         purpose=_("To prove what was done."),
         period=_("As long as what they prove."),
         public=_("A copy without hidden author or location; one with personal data only once somebody has decided."),
-        stays=_("Your own files go with what you sent. If you appear in somebody else's, ask the office."),
+        stays=_(
+            "Your own files go with what you sent: nobody can open them any more, and within 25 hours they leave the "
+            "disk. If you appear in somebody else's, ask the office."
+        ),
         tables=(Table(File, internal=("original", "public_copy", "name", "title", "credit")),),
-        folders=("media", "copies"),
+        folders=("files", "media", "copies"),
     ),
 )

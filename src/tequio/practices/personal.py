@@ -168,6 +168,7 @@ REGISTER = (
         purpose=_("To count the copies of a practice, and to keep anybody from accepting their own."),
         period=_("Until the coordination or the monitoring body erases it."),
         public=_("Once accepted, all but the account."),
+        stays=_("Unless your account is kept with it, your email does not lead to it: ask the office to erase it."),
         tables=(
             Table(
                 PracticeCopy,
