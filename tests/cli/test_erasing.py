@@ -1,4 +1,4 @@
-"""`tequio record erase`: somebody is erased from the command line, and stays erased when an older backup returns."""
+"""Somebody is erased, by `tequio record erase` or by herself, and stays erased when an older backup returns."""
 
 from __future__ import annotations
 
@@ -41,6 +41,45 @@ for table in connection.introspection.table_names():
         print(table)
 """
 NOBODY = ""
+# Two people take part in six ways each.
+TOOK_PART = """
+from tequio.contributions.tests.worlds import ask
+from tequio.gatherings.tests import worlds_forum as forums
+from tequio.lab.initiatives.models import Initiative
+from tequio.lab.tests import worlds as lab
+from tequio.notices.actions import follow
+from tequio.people.queries import Visitor
+from tequio.people.tests.worlds import account
+from tequio.plans.tests.worlds import nuevo_leon
+from tequio.practices.tests import worlds as calls
+from tequio.tracking.tests.worlds import text_file
+world = nuevo_leon(at)
+seating, call = forums.offer(world, forums.forum(world, at), at), calls.published(world, at)
+for name in ("quetzalli", "yoloxochitl"):
+    her = Visitor(account(address := f"{name}@example.org", at))
+    ask(world, world.lab, at, text=f"Soy {name}: ¿cuándo?", name=name, email=address, files=[text_file(name)])
+    forums.register(seating, at, 1, name=name, email=address)
+    follow(subject=world.lab.urn, rhythm="daily", language="es-mx", actor=her, at=at)
+    lab.publish(world, at, Initiative, her, **lab.INITIATIVE | {"title": f"Mapa de {name}", "credit": name})
+    calls.submitted(call, her, at, title=f"Obras de {name}", applicant=name, contact=address)
+"""
+KINDS = """
+from tequio.people.rights.queries import find_items, find_person
+for name in ("quetzalli", "yoloxochitl"):
+    print(*sorted({one.kind.code for one in find_items(find_person(f"{name}@example.org"))}))
+"""
+ERASED = """
+from django.test import Client
+from tequio.kit.clock import now
+from tequio.people.rights.queries import write_token
+url = f"/privacidad/mis-datos/{write_token('quetzalli@example.org', now())}/borrar/"
+assert Client(SERVER_NAME="localhost").post(url, {"sure": "on"}).status_code == 302
+"""
+SWEPT = """
+from datetime import timedelta
+from tequio.files.tasks import remove_leftovers
+remove_leftovers(datetime.now(UTC) + timedelta(hours=25))
+"""
 
 
 @pytest.fixture(scope="module")
@@ -125,3 +164,34 @@ def test_an_older_backup_does_not_bring_her_back(
     assert site.answer("record", "state")["size"] >= size
     assert site.answer("record", "check") == []
     assert site.answer("record", "erase", entry, "--basis", "asked", code=1)["left"] == []
+
+
+def find_files(site: Installation, words: bytes) -> list[str]:
+    return [one.name for one in site.home.rglob("*") if one.is_file() and words in one.read_bytes().lower()]
+
+
+def test_an_older_backup_does_not_bring_back_whoever_erased_everything(blank: Installation, tmp_path: Path) -> None:
+    with installation(tmp_path, "site", like=blank) as site:
+        site.tell(TOOK_PART + WORK)
+        site.run("record", "sequence", "--once")
+        site.run("backup", str(tmp_path / "older.tar"))
+        hers, others = site.tell(KINDS).splitlines()
+        assert {"account", "applications", "contributions", "registrations", "subscriptions", "works"} <= {
+            *hers.split()
+        }
+        assert find_files(site, b"quetzalli")
+        site.tell(ERASED + WORK)
+        site.run("record", "sequence", "--once")
+        size = site.answer("record", "state")["size"]
+
+        site.run("restore", str(tmp_path / "older.tar"), "--force")
+        site.run("record", "sequence", "--once")
+
+        assert site.tell(KINDS).splitlines() == [NOBODY, others]
+        assert site.tell(WORK + SWEPT + FOUND) == NOBODY
+        assert find_files(site, b"quetzalli") == []
+        assert site.answer("record", "check") == []
+        site.tell(ASKED)
+        site.run("record", "sequence", "--once")
+        assert site.answer("record", "state")["size"] > size
+        assert site.answer("record", "check") == []
