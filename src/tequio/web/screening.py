@@ -13,6 +13,7 @@ from types import MappingProxyType
 from typing import Any
 
 from django import forms
+from django.forms.utils import ErrorDict
 from django.template.loader import render_to_string
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext_lazy as _
@@ -147,6 +148,7 @@ class ScreeningForm(forms.Form):
     SHOWS_SAVED = False  # whether it opens with what was saved, and never with what a request says
     is_official = True  # whether an office writes, whose own telephone or address is usual
     error_title: Any = ""  # instead of saying that nothing was saved, where part of it was
+    was_screened = False
     bound_field_class = ScreenedField
     screenings: Mapping[str, Screening] = MappingProxyType({})
 
@@ -162,19 +164,21 @@ class ScreeningForm(forms.Form):
         """Return what a field held before."""
         return self[name].initial if self.SHOWS_SAVED else ""
 
-    def _clean_fields(self) -> None:
-        """Mask personal data before any field is cleaned."""
-        typed = [name for name, field in self.fields.items() if takes_words(field) and self.is_screened(name)]
-        too_long = [name for name in typed if not self._mask_field(name)]
-        super()._clean_fields()  # type: ignore[misc]
-        for name in too_long:
-            if name not in self.errors:
-                self.add_error(name, _("It has more than %(most)s characters: shorten it.") % {"most": LONGEST})
+    @property
+    def errors(self) -> ErrorDict:
+        """Clean the form, at the first call, with personal data masked; it is kept until its author was told so."""
+        if self.is_bound and not self.was_screened:
+            self.was_screened = True
+            typed = [name for name, field in self.fields.items() if takes_words(field) and self.is_screened(name)]
+            too_long = [name for name in typed if not self._mask_field(name)]
+            self._point_out(too_long, super().errors)
+        return super().errors
 
-    def _post_clean(self) -> None:
-        """Keep the form until its author was told what is masked."""
+    def _point_out(self, too_long: list[str], errors: ErrorDict) -> None:
+        for name in set(too_long) - set(errors):
+            self.add_error(name, _("It has more than %(most)s characters: shorten it.") % {"most": LONGEST})
         new = [name for name, one in self.screenings.items() if one.is_new and self.is_asked(name)]
-        if new and not (self.errors or self.error_title):
+        if new and not (errors or self.error_title):
             self.error_title = _("Nothing was saved yet: confirm this first.")
         for name in new:
             self.add_error(name, self.screenings[name].warning)
