@@ -23,5 +23,6 @@ REGISTER = (
         stays=_("This site cannot erase the copies that others downloaded before."),
         tables=(Table(Ark, internal=("blob",)), Table(Relic, internal=("title", "words", "blob"))),
         folders=("files", "downloads"),
+        is_duty=True,
     ),
 )

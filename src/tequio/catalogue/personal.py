@@ -65,5 +65,6 @@ REGISTER = (
         ),
         folders=("copies",),
         part=PART_CODE,
+        is_duty=True,
     ),
 )

@@ -32,7 +32,7 @@ REGISTER = (
         whose=_("Whoever asks, comments, proposes, asks for data or reports an error, here or through an institution."),
         what=_(
             "What you write and your files; your name or pseudonym and your email, if you give them. If you "
-            "comment on a draft with your account, we keep in private which comments are yours."
+            "write with your account, we keep in private which comments are yours."
         ),
         purpose=_("To publish what you say, answer it and send you the answer."),
         period=format_lazy(
@@ -61,7 +61,7 @@ REGISTER = (
                     "quote": _("Words that you quoted"),
                     "path": _("Page"),
                 },
-                internal=("token_hash",),
+                internal=("token_hash", "account"),
                 addresses=AUTHOR_ADDRESSES,
             ),
             Table(Attachment, {"file": _("File")}, parent="contribution"),

@@ -156,7 +156,7 @@ SIGNATURE = ("name", "source")  # "the letter of…" may say who wrote, as a nam
 WITHHELD = (*SIGNATURE, "text", "quote", *(f"file-{number}" for number in range(1, MOST_FILES + 1)))
 
 # The lookups from a contribution to its author's address: the link that is mailed for one opens its whole voice.
-AUTHOR_ADDRESSES = ("email", "voice__user__email", "voice__contributions__email")
+AUTHOR_ADDRESSES = ("email", "account__email", "voice__user__email", "voice__contributions__email")
 
 # What a place plays by until it says otherwise, and between what it may choose.
 DEFAULT_ANSWER_DAYS, ANSWER_DAYS = 10, (1, 60)  # working days

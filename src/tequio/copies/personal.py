@@ -20,5 +20,6 @@ REGISTER = (
         ),
         stays=_("Your email does not lead to it: ask for its erasure, and say which copy it is."),
         tables=(Table(LinkCopy, internal=("blob", "words")),),
+        is_duty=True,
     ),
 )

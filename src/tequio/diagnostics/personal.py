@@ -25,6 +25,7 @@ REGISTER = (
         title="area__diagnosis__title",
         place="area__diagnosis__jurisdiction",
         erase=lambda one, at: actions.forget_recipient_address(recipient=one, actor=SYSTEM, at=at),
+        is_duty=True,
     ),
     PersonalData(
         code="information-requests",
@@ -47,5 +48,6 @@ REGISTER = (
         ),
         part="diagnostics",
         routes=("diagnostics:import_requests",),
+        is_duty=True,
     ),
 )

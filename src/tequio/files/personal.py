@@ -22,5 +22,6 @@ REGISTER = (
         ),
         tables=(Table(File, internal=("original", "public_copy", "name", "title", "credit")),),
         folders=("files", "media", "copies"),
+        is_duty=True,
     ),
 )

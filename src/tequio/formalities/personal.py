@@ -43,6 +43,7 @@ REGISTER = (
         routes=("formalities:sign", "formalities:sign_key", "formalities:sign_elsewhere"),
         title="instrument__title",
         place="instrument__jurisdiction",
+        is_duty=True,
     ),
     PersonalData(
         "letters",
@@ -60,5 +61,6 @@ REGISTER = (
             Table(Letter, internal=("sender", "addressee", "text", "copies", "initials", "scan")),
             Table(Annex, internal=("file",)),
         ),
+        is_duty=True,
     ),
 )

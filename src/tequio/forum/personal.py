@@ -64,6 +64,7 @@ REGISTER = (
         title="seat__body__name",
         place="seat__body__jurisdiction",
         erase=erase_holder,
+        is_duty=True,
     ),
     PersonalData(
         "minutes",
@@ -83,6 +84,7 @@ REGISTER = (
             Table(BroughtAct, internal=("name", "data", "extracted", "typed")),
         ),
         part="forum",
+        is_duty=True,
     ),
     PersonalData(
         "contact-points",
@@ -98,6 +100,7 @@ REGISTER = (
         title="seat__body__name",
         place="seat__body__jurisdiction",
         erase=lambda one, at: erase_contact_point(point=one, actor=SYSTEM, at=at),
+        is_duty=True,
     ),
     PersonalData(
         "interests",

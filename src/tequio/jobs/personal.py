@@ -27,5 +27,6 @@ REGISTER = (
             Table(Row, internal=("args_kwargs", "return_value", "traceback")),
             Table(SuspendedAddress, internal=("address_hash",)),
         ),
+        is_duty=True,
     ),
 )

@@ -41,6 +41,7 @@ class PersonalData:
     `name` is a short plural. `whose`, `what`, `purpose` and `period` are a sentence each; `public` says what everybody
     reads of it, and `stays` what an erasure leaves, and why. `part` is the part of the site (`kit/part.py`) without
     which none is collected, and `routes` are the pages whose forms collect it. `folders` are those of the data folder.
+    What `is_duty` is kept whether or not somebody agrees: a notice proposes that it needs no consent.
 
     `title` is the lookup that names an item, `place` that of its jurisdiction. `erase(row, at)` erases one as the site
     itself, through its app's actions, so that its address no longer finds it; it raises Refused where the office must
@@ -59,6 +60,7 @@ class PersonalData:
     public: Any = ""
     stays: Any = ""
     is_sensitive: bool = False
+    is_duty: bool = False
     part: str = ""
     routes: Sequence[str] = ()
     title: str = ""
@@ -66,6 +68,11 @@ class PersonalData:
     erase: Callable[[Any, datetime], object] | None = None
     correctable: Sequence[str] = ()
     correct: Callable[[Any, Mapping[str, Any], datetime], object] | None = None
+
+    @property
+    def is_erasable(self) -> bool:
+        """Tell whether its owner can erase an item. A template that asked `erase` would call it."""
+        return self.erase is not None
 
     @property
     def is_findable(self) -> bool:

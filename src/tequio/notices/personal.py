@@ -37,8 +37,8 @@ REGISTER = (
         tables=(
             Table(
                 Reader,
-                {"address": _("Email"), "language": _("Language"), "rhythm": _("How often")},
-                internal=("user",),
+                {"address": _("Email"), "rhythm": _("How often")},
+                internal=("user", "language"),
                 addresses=("address", "user__email"),
             ),
             Table(
@@ -67,6 +67,7 @@ REGISTER = (
             ),
         ),
         erase=lambda row, at: actions.forget_reminding(user=row.user, actor=SYSTEM, at=at),
+        is_duty=True,
     ),
     PersonalData(
         code="calendar-links",

@@ -36,11 +36,6 @@ def _erase_contact(contact: Contact, at: datetime) -> None:
     actions.forget_contact(contact=contact, actor=SYSTEM, at=at)
 
 
-def _erase_request(request: RightsRequest, at: datetime) -> None:
-    if not rights.clear_requests(requests=RightsRequest.objects.filter(pk=request.pk), actor=SYSTEM, at=at):
-        raise Refused(None, _("The office needs it until it has answered you."))
-
-
 REGISTER = (
     PersonalData(
         "account",
@@ -112,6 +107,7 @@ REGISTER = (
         title="office__title",
         place="office__institution__jurisdiction",
         erase=lambda one, at: actions.withdraw_invitation(invitation=one, actor=SYSTEM, at=at),
+        is_duty=True,
     ),
     PersonalData(
         "contact",
@@ -126,6 +122,7 @@ REGISTER = (
         title="post__title",
         place="post__institution__jurisdiction",
         erase=_erase_contact,
+        is_duty=True,
     ),
     PersonalData(
         "organisation",
@@ -219,7 +216,7 @@ REGISTER = (
         what=_("Email address, the request and its answer."),
         purpose=_("To answer you in time."),
         period=format_lazy(_("Until {days} days after the answer."), days=KEPT_DAYS),
-        stays=_("A request that is still open, so that the office can answer you. Of others, only kind and dates."),
+        stays=_("The request and its answer, until then: the office must answer you, and prove that it did."),
         tables=(
             Table(
                 RightsRequest,
@@ -231,6 +228,7 @@ REGISTER = (
                     "extension": _("Why it was extended"),
                     "outcome": _("Decision"),
                     "answer": _("Answer"),
+                    "earlier": _("Earlier answers"),
                 },
                 internal=("language",),
                 addresses=("email",),
@@ -239,7 +237,7 @@ REGISTER = (
         routes=("people:my_data", "people:send_rights_request"),
         title="text",
         place="jurisdiction",
-        erase=_erase_request,
+        is_duty=True,
     ),
     PersonalData(
         "official_texts",
@@ -252,5 +250,6 @@ REGISTER = (
         stays=_(
             "They are official documents. If one names you without need, ask the office to correct or withdraw it."
         ),
+        is_duty=True,
     ),
 )

@@ -20,5 +20,6 @@ REGISTER = (
         period=_("Until it is discarded. Once it is imported, it is kept."),
         stays=_("An imported document is the official source of its commitments."),
         tables=(Table(ImportedDocument, internal=("body", "extracted")), Table(Leftover, internal=("text", "added"))),
+        is_duty=True,
     ),
 )

@@ -17,5 +17,6 @@ REGISTER = (
         period=_("What is erased from a page leaves the search too."),
         stays=_("Only the words that another public page still says."),
         tables=(Table(Spelling, internal=("word", "sound")),),
+        is_duty=True,
     ),
 )

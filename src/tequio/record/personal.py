@@ -21,6 +21,7 @@ REGISTER = (
         ),
         tables=(Table(Withheld, internal=("value", "salt")),),
         folders=("log",),
+        is_duty=True,
     ),
     PersonalData(
         "trail",
@@ -31,6 +32,7 @@ REGISTER = (
         period=_("For the time that each government sets."),
         stays=_("What each role did stays, so that it can answer for it. Your address is taken out."),
         tables=(Table(Trail, internal=("data", "before", "after")),),
+        is_duty=True,
     ),
     PersonalData(
         "backups",
@@ -44,5 +46,6 @@ REGISTER = (
         period=_("Until newer ones replace them."),
         stays=_("A backup is never edited. If one is restored, the site repeats your erasure."),
         folders=("backups",),
+        is_duty=True,
     ),
 )

@@ -17,5 +17,6 @@ REGISTER = (
         period=_("One day."),
         stays=_("Only your browser has the key to what you typed, so we cannot find it."),
         tables=(Table(Sending, internal=("content", "sealed", "owner")),),
+        is_duty=True,
     ),
 )

@@ -52,5 +52,6 @@ REGISTER = (
             _describe_acts(AssessmentReply, {"text": _("Text")}),
             _describe_acts(Evaluator, {"comment": _("Comment")}),
         ),
+        is_duty=True,
     ),
 )

@@ -81,7 +81,7 @@ def _erase_values(contribution: Contribution, values: Collection[str], at: datet
     """
     if {"name", "text"} & set(values):
         _letters.forget(contribution)
-        contribution.email = ""
+        contribution.email, contribution.account = "", None
         if contribution.voice is not None and contribution.voice.user_id is not None:
             contribution.voice = None  # an account says who wrote, as a name does
     for field in {*SIGNATURE, "quote"} & set(values):
@@ -120,12 +120,12 @@ def forget_address(*, contribution: Contribution, token: str = "", actor: Actor,
 
 @transaction.atomic
 def forget_author(*, contribution: Contribution, actor: Actor, at: datetime) -> None:
-    """Delete all that leads from a person to a contribution: address, private link, and the voice with its account."""
+    """Delete all that leads from a person to a contribution: address, account, private link and voice."""
     contribution = _locking.lock_contribution(contribution)
     require(policies.can_forget_address(actor, contribution))
     _letters.forget(contribution)
-    contribution.email, contribution.token_hash, contribution.voice = "", None, None
-    contribution.save(update_fields=["email", "token_hash", "voice"])
+    contribution.email, contribution.token_hash, contribution.voice, contribution.account = "", None, None, None
+    contribution.save(update_fields=["email", "token_hash", "voice", "account"])
     # The row of a voice stays, since a mail in line may name it.
     silent = Voice.objects.filter(thread=contribution.thread, contributions=None)
     VoiceLink.objects.filter(voice__in=silent).delete()

@@ -321,7 +321,9 @@ def _personal_values(made: Contribution) -> dict[str, str]:
 
 def _name_author(actor: Actor, name: str) -> dict[str, Any]:
     """Say in whose name somebody speaks: an office in its own, anybody else as they choose."""
-    return {"office": actor.office} if isinstance(actor, Officer) else {"name": _check_name(name)}
+    if isinstance(actor, Officer):
+        return {"office": actor.office}
+    return {"name": _check_name(name), "account": account_of(actor)}
 
 
 def _choose_voice(thread: Thread, given: Voice | None, user: User | None) -> Voice:

@@ -150,6 +150,8 @@ class Contribution(models.Model):
     passage = models.CharField(max_length=160, blank=True)
     quote = models.TextField(blank=True)
     voice = models.ForeignKey(Voice, on_delete=models.SET_NULL, null=True, blank=True, related_name="contributions")
+    # Private: whoever was signed in and spoke for no office, so that she finds it among her data.
+    account = models.ForeignKey(User, on_delete=models.SET_NULL, null=True, blank=True, related_name="+")
     # Private; forgotten some days after the last answer.
     email = models.EmailField(blank=True)
     # SHA-256 of the secret in the private link.

@@ -8,7 +8,7 @@ from typing import Any
 import pytest
 from django.core.files.uploadedfile import SimpleUploadedFile
 
-from tequio.contributions import queries
+from tequio.contributions import actions, queries
 from tequio.contributions.events import ContributionErased
 from tequio.contributions.models import Contribution, Voice
 from tequio.contributions.tests import worlds
@@ -79,4 +79,12 @@ def test_her_row_leaves_a_workbook_that_waits_and_the_others_are_saved(world: An
 
     sheets.save(world.liaison, workbook)
     assert Contribution.objects.get().text == "Falta agua."
+    assert "zenaida" not in dump_database().lower()
+
+
+def test_what_was_said_with_an_account_and_no_address_is_found_by_the_account(world: Any, at: datetime) -> None:
+    said = {"thing": world.lab.urn, "jurisdiction": world.jurisdiction, "kind": "question", "name": "Zenaida"}
+    actions.submit_contribution(**said, text="¿Cuándo?", actor=world.citizen, at=at)
+
+    assert erase_items("contributions", world.citizen.user.email, at) == ["¿Cuándo?"]
     assert "zenaida" not in dump_database().lower()

@@ -28,6 +28,7 @@ class Migration(migrations.Migration):
                 ('extension', models.TextField(blank=True)),
                 ('outcome', models.CharField(blank=True, choices=[('granted', 'Granted'), ('partly', 'Granted in part'), ('denied', 'Not granted'), ('automatic', 'Done by the person, on the site')], max_length=12)),
                 ('answer', models.TextField(blank=True)),
+                ('earlier', models.TextField(blank=True)),
                 ('answered_on', models.DateField(blank=True, null=True)),
                 ('effect_due_on', models.DateField(blank=True, null=True)),
                 ('jurisdiction', models.ForeignKey(on_delete=django.db.models.deletion.CASCADE, related_name='rights_requests', to='people.jurisdiction')),

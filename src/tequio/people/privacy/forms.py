@@ -53,13 +53,17 @@ class NoticeForm(RefusableForm):
         label=_("Uses that need no consent"),
         required=False,
         widget=forms.CheckboxSelectMultiple,
-        help_text=_("Tick only those that fall under an exception of the law (article 16 of the general law)."),
+        help_text=_(
+            "We propose those that are official work, or that keep the site running. Leave ticked only those that fall "
+            "under an exception of the law (article 16 of the general law)."
+        ),
     )
 
     def __init__(self, *args: Any, place: Jurisdiction, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        kinds = [(one.code, one.name) for one in list_collected(place) if not one.is_sensitive]
-        self.fields["exempt"].choices = kinds  # type: ignore[attr-defined]
+        kinds = [one for one in list_collected(place) if not one.is_sensitive]
+        self.fields["exempt"].choices = [(one.code, one.name) for one in kinds]  # type: ignore[attr-defined]
+        self.fields["exempt"].initial = [one.code for one in kinds if one.is_duty]
 
     def clean(self) -> dict[str, Any]:
         """Ask for what only the whole notice holds, unless the place links its own."""

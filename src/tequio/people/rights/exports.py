@@ -14,23 +14,25 @@ from typing import IO, Any
 
 from django.core.serializers.json import DjangoJSONEncoder
 from django.utils.text import Truncator
+from django.utils.timezone import get_current_timezone_name
 from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
 from tequio.files.models import File
-from tequio.kit.days import write_day, write_moment
+from tequio.kit.days import write_day, write_zoned
 from tequio.kit.personal import Table
 from tequio.kit.unions import read_together
 from tequio.people import queries as people
 from tequio.people.models import Jurisdiction
 from tequio.people.rights import queries
 from tequio.people.rights.queries import Item, Person
+from tequio.record import queries as record
 
 _AT_ONCE = 200  # items of one query
 _TITLE_LENGTH = 70
 
 
-@dataclass(frozen=True)
+@dataclass
 class Cell:
     """One value of an item, under its label. Of a file it is the name, and `file` its public id."""
 
@@ -38,10 +40,6 @@ class Cell:
     label: Any
     value: Any
     file: str = ""
-
-    @property
-    def text(self) -> str:
-        return _write_value(self.value)
 
     @property
     def path(self) -> str:
@@ -57,6 +55,12 @@ class Sheet:
     title: str
     place: Jurisdiction | None
     cells: list[Cell]
+
+    @property
+    def rows(self) -> list[tuple[Any, str]]:
+        """Its labels and values as a page says them."""
+        zone = self.place.time_zone if self.place else get_current_timezone_name()
+        return [(one.label, _write_value(one.value, zone)) for one in self.cells]
 
 
 def read_sheets(items: Sequence[Item]) -> list[Sheet]:
@@ -108,11 +112,20 @@ def _read_cells(table: Table, values: list[Any]) -> Iterator[Cell]:
             yield Cell(name, label, dict(field.flatchoices).get(value, value) if field.choices else value, file)
 
 
-def _write_value(value: Any) -> str:
+def name_things(sheets: list[Sheet]) -> list[Sheet]:
+    """Put the title of each public thing in the place of its urn."""
+    cells = [one for sheet in sheets for one in sheet.cells if str(one.value).startswith("urn:tequio:")]
+    named = record.resolve([one.value for one in cells]) if cells else {}
+    for one in cells:
+        one.value = named[one.value].title if one.value in named else _("It stands in your download.")
+    return sheets
+
+
+def _write_value(value: Any, zone: str) -> str:
     if isinstance(value, bool):
         return _("Yes") if value else _("No")
     if isinstance(value, datetime):
-        return write_moment(value)
+        return write_zoned(value, zone)
     if isinstance(value, date):
         return write_day(value)
     if isinstance(value, list) and all(isinstance(one, str) for one in value):

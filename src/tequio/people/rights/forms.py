@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.personal import PersonalData
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import places
+from tequio.people.rights.models import RightsRequest
 from tequio.people.rights.vocab import ANSWER_DAYS, EFFECT_DAYS, TEXT_LENGTH, Outcome, Right
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.forms import PublicForm, RefusableForm, TrappedForm, ValuesForm
@@ -34,6 +35,7 @@ class AddressForm(TrappedForm):
 class CorrectionForm(ValuesForm, PublicForm):
     """The columns of an item that its owner may retype."""
 
+    NEEDED = ("name",)
     UNSCREENED = ("contact",)
     SHOWS_SAVED = True
 
@@ -89,11 +91,17 @@ class AnswerForm(RefusableForm):
     answer = _text_field(
         _("Answer"), _("Say what was done. For what is not granted, give the reason and its legal basis.")
     )
+    answered_on = forms.DateField(label=_("Day on which the answer was handed over"), widget=DayInput, required=False)
     is_done = forms.BooleanField(label=_("What was granted is done already"), required=False)
 
-    def __init__(self, *args: Any, **kwargs: Any) -> None:
-        super().__init__(*args, **kwargs)
-        self.fields["is_done"].help_text = _("If not, there are %(n)s working days to do it.") % {"n": EFFECT_DAYS}
+    def __init__(self, data: Any, *, asked: RightsRequest) -> None:
+        is_done = asked.outcome not in ("", Outcome.DENIED) and not asked.effect_due_on
+        said = {"outcome": asked.outcome, "answer": asked.answer, "answered_on": asked.answered_on, "is_done": is_done}
+        super().__init__(data, initial=said)
+        left = _("There are %(n)s working days to do what is granted. Tick this if nothing is left to do.")
+        self.fields["is_done"].help_text = left % {"n": EFFECT_DAYS}
+        if asked.email:
+            del self.fields["answered_on"]
 
 
 class ExtensionForm(RefusableForm):

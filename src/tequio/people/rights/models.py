@@ -40,6 +40,7 @@ class RightsRequest(models.Model):
     extension = models.TextField(blank=True)
     outcome = models.CharField(max_length=12, choices=Outcome.choices, blank=True)
     answer = models.TextField(blank=True)
+    earlier = models.TextField(blank=True)  # the answers that were corrected, each with its day
     answered_on = models.DateField(null=True, blank=True)
     # The last day to do what was granted; empty once it is done.
     effect_due_on = models.DateField(null=True, blank=True)

@@ -41,6 +41,6 @@ def is_extendable(request: RightsRequest, at: datetime) -> Decision:
 
 def is_deletable(request: RightsRequest) -> Decision:
     """What the office noted by mistake; never what a person sent."""
-    if request.is_proven or request.outcome:
-        return no(_("Only a request that the office noted, and has not answered, can be deleted."))
+    if request.is_proven:
+        return no(_("Only a request that the office noted can be deleted."))
     return YES

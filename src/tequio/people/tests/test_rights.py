@@ -169,7 +169,7 @@ def test_erasing_nothing_states_nothing(world, client_of, at):
     assert not record.feed(type=PersonErased.name).exists()
 
 
-def test_what_the_office_must_decide_becomes_one_request_which_stays_until_it_is_answered(world, client_of, by, at):
+def test_what_the_office_must_decide_becomes_one_request_which_stays_as_its_proof(world, client_of, by, at):
     Contact.objects.create(post=world.post, kind="email", value=HERS, is_public=True)
     note_leader(world, at, HERS)
 
@@ -179,10 +179,42 @@ def test_what_the_office_must_decide_becomes_one_request_which_stays_until_it_is
     asked = RightsRequest.objects.get(outcome="")
     assert (asked.right, asked.email, world.post.title in asked.text) == ("cancellation", HERS, True)
     assert (Leader.objects.count(), Contact.objects.filter(value=HERS).count()) == (0, 1)
-    assert client_of(None).post(link("erase_own_item", at, f"rights_request.{asked.pk}")).status_code == 422
     actions.answer_request(request=asked, outcome="denied", answer="Es público.", is_done=False, **by)
     client_of(None).post(link("erase_own_item", at, f"rights_request.{asked.pk}"))
-    assert RightsRequest.objects.filter(pk=asked.pk).values_list("email", "text", "answer").get() == ("", "", "")
+    assert RightsRequest.objects.filter(pk=asked.pk).values_list("email", "answer").get() == (HERS, "Es público.")
+
+
+def test_her_pages_offer_to_erase_what_can_be_and_name_what_goes(world, client_of, at):
+    leader, asked = note_leader(world, at, HERS), ask(world, at)
+
+    data, question = (client_of(None).get(link(name, at)).text for name in ("own_data", "erase_data"))
+
+    assert re.findall(r'/([\w.]+\d)/borrar/"', data) == [f"leader.{leader.pk}"]
+    assert f"rights_request.{asked.pk}/corregir/" in data
+    goes, stays = question.split("Esto se conserva")
+    assert ("Líderes vecinales" in goes, "Solicitudes sobre datos personales" in stays) == (True, True)
+
+
+def test_a_corrected_answer_has_its_own_day_and_keeps_the_first(world, client_of, by, at):
+    asked, later = ask(world, at), at + timedelta(days=40)
+    actions.answer_request(request=asked, outcome="denied", answer="No.", is_done=False, **by)
+    url = reverse("people:rights_request", args=["nl", asked.public_id])
+    assert not client_of(world.coordination).get(url).context["form"]["is_done"].value()
+
+    actions.answer_request(request=asked, outcome="granted", answer="Sí.", is_done=False, **by | {"at": later})
+
+    asked.refresh_from_db()
+    assert (asked.answered_on, asked.effect_due_on) == (date(2023, 7, 22), date(2023, 8, 11))
+    assert asked.earlier.endswith("Improcedente: No.\n")
+
+
+@pytest.mark.parametrize("day", ["0026-12-20", "2023-06-13"])
+def test_a_noted_request_was_received_within_the_last_year(world, client_of, day):
+    typed = {"right": "access", "received_on": day, "text": "Oficio"}
+
+    answer = client_of(world.coordination).post(reverse("people:note_rights_request", args=["nl"]), typed)
+
+    assert list(answer.context["form"].errors) == ["received_on"]
 
 
 def test_an_erasure_is_repeated_for_her_alone_also_after_the_secret_key_changed(world, at, settings):
@@ -230,7 +262,8 @@ def test_a_deadline_is_extended_once_and_not_after_it_ended(world, client_of, at
         reverse("people:extend_rights_request", args=["nl", one.public_id]), {"reason": "Falta un informe."}
     )
 
-    assert [extend(one).status_code for one in (first, first, late)] == [302, 422, 422]
+    assert [extend(one).status_code for one in (first, first, late)] == [302, 302, 302]
+    assert list(RightsRequest.objects.filter(is_extended=True).values_list("due_on", flat=True)) == [date(2023, 7, 24)]
     assert list(queries.list_requests(world.jurisdiction)) == [late, first]
 
 

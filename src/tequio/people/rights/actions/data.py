@@ -72,8 +72,6 @@ def erase_person(*, person: Person, key: str = "", actor: Actor, at: datetime) -
         raise Refused(None, may.reason)
     sheets = read_sheets(items)
     refused = _erase_items(items, at)
-    if key and refused and items[0].kind.tables[0].model is RightsRequest:
-        raise Refused(None, refused[key])
     if not key:
         _forget_addresses(person.addresses)
     asked = _refer_to_offices(person, sheets, refused, at)
@@ -143,7 +141,7 @@ def _refer_to_offices(
     """Ask each place once for what could not be erased there."""
     lines = defaultdict(list)
     for one in sheets:
-        if one.item.key in refused and one.place and one.item.kind.tables[0].model is not RightsRequest:
+        if one.item.key in refused and one.place:
             lines[one.place].append(f"{one.item.kind.name}: {one.title}. {refused[one.item.key]}")
     return [
         send_request(

@@ -11,6 +11,7 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from tequio.kit.actor import SYSTEM, Actor
+from tequio.kit.days import write_digits
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
@@ -19,7 +20,7 @@ from tequio.people.rights import policies, queries
 from tequio.people.rights.events import RightsRequestChanged, RightsRequestsCleared, RightsRulesSet
 from tequio.people.rights.models import RightsRequest, RightsRules
 from tequio.people.rights.queries import Person
-from tequio.people.rights.vocab import EFFECT_DAYS, EXTENSION_DAYS, Outcome
+from tequio.people.rights.vocab import EFFECT_DAYS, EXTENSION_DAYS, KEPT_DAYS, Outcome
 from tequio.record import queries as record
 from tequio.record.actions import audit
 
@@ -44,8 +45,7 @@ def note_request(
 ) -> RightsRequest:
     """Note a request that came by another way, so that its deadline is watched too."""
     require(policies.can_answer_requests(actor, jurisdiction))
-    if received_on > jurisdiction.day_of(at):
-        raise Refused("received_on", _("This day has not come yet."))
+    _check_day("received_on", received_on, jurisdiction.day_of(at))
     made = _create_request(jurisdiction, received_on, right=right, email=email.lower(), text=text, is_proven=False)
     audit(_describe_step(made, "noted"), actor=actor, at=at)
     return made
@@ -66,18 +66,35 @@ def extend_request(*, request: RightsRequest, reason: str, actor: Actor, at: dat
 
 @transaction.atomic
 def answer_request(
-    *, request: RightsRequest, outcome: str, answer: str, is_done: bool, actor: Actor, at: datetime
+    *,
+    request: RightsRequest,
+    outcome: str,
+    answer: str,
+    is_done: bool,
+    answered_on: date | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> None:
-    """Answer a request, or correct its answer; what is granted and not done yet gets a deadline of its own."""
+    """Answer a request, or correct its answer; what is granted and not done yet gets a deadline of its own.
+
+    A corrected answer has its own day, and the earlier one stays. Only one that is not mailed says its `answered_on`.
+    """
     request = _lock_request(request)
     place = request.jurisdiction
     require(policies.can_answer_requests(actor, place))
     if request.outcome and not request.text:
         raise Refused(None, _("Nothing of this request is kept any more."))
-    request.outcome, request.answer = outcome, answer
-    request.answered_on = request.answered_on or place.day_of(at)
-    is_owed = outcome != Outcome.DENIED and not is_done
-    request.effect_due_on = place.add_working_days(request.answered_on, EFFECT_DAYS) if is_owed else None
+    day = (not request.email and answered_on) or place.day_of(at)
+    _check_day("answered_on", day, place.day_of(at))
+    if day < request.received_on:
+        raise Refused("answered_on", _("This day is before the request was received."))
+    is_new = (request.outcome, request.answer) != (outcome, answer)
+    if request.outcome and is_new:
+        request.earlier += f"{write_digits(request.answered_on)}, {request.get_outcome_display()}: {request.answer}\n"
+    if is_new or not request.email or not request.answered_on:
+        request.outcome, request.answer, request.answered_on = outcome, answer, day
+    due_on = request.effect_due_on or place.add_working_days(request.answered_on, EFFECT_DAYS)
+    request.effect_due_on = None if outcome == Outcome.DENIED or is_done else due_on
     request.save()
     audit(_describe_step(request, "answered"), actor=actor, at=at)
 
@@ -111,7 +128,7 @@ def clear_requests(*, requests: QuerySet[RightsRequest], actor: Actor, at: datet
     """Erase who made those of some requests that are closed, and all their words; return how many."""
     require(can_sweep_directories(actor))
     closed = requests.exclude(outcome="").filter(effect_due_on=None).exclude(text="")
-    count = closed.update(email="", language="", text="", extension="", answer="")
+    count = closed.update(email="", language="", text="", extension="", answer="", earlier="")
     if not count:
         return 0
     site = record.urn("site", record.site())
@@ -125,6 +142,13 @@ def set_answer_days(*, jurisdiction: Jurisdiction, days: int, actor: Actor, at: 
     require(policies.can_answer_requests(actor, jurisdiction))
     RightsRules.objects.update_or_create(jurisdiction=jurisdiction, defaults={"answer_days": days})
     audit(RightsRulesSet(tenant=jurisdiction.urn, subject=jurisdiction.urn, days=days), actor=actor, at=at)
+
+
+def _check_day(name: str, day: date, today: date) -> None:
+    if day > today:
+        raise Refused(name, _("This day has not come yet."))
+    if (today - day).days > KEPT_DAYS:
+        raise Refused(name, _("This day is more than a year ago. Check its year."))
 
 
 def _create_request(place: Jurisdiction, day: date, **values: Any) -> RightsRequest:

@@ -38,6 +38,7 @@ from tequio.web.downloads import answer_file
 from tequio.web.forms import RefusableForm, posted
 from tequio.web.letters import write_letter
 from tequio.web.page import keep_private, page
+from tequio.web.register import describe_kind
 from tequio.web.views.forms import answer_form, keep_for_later
 from tequio.web.ways import Link
 
@@ -86,14 +87,20 @@ def for_person(view: Callable[..., Any]) -> Callable[..., HttpResponse]:
 def show_data(request: Request, person: Person, token: str) -> HttpResponse:
     """Show all that is kept of somebody."""
     kinds = queries.group_by_kind(queries.find_items(person))
-    sheets = exports.read_sheets([one for _kind, own in kinds for one in own[-MOST_SHOWN:]])
+    sheets = exports.name_things(exports.read_sheets([one for _kind, own in kinds for one in own[-MOST_SHOWN:]]))
     return page(
         request,
         "people/rights/data.html",
         person=person,
         token=token,
         groups=[
-            (kind, [one for one in sheets if one.item.kind is kind], len(own[:-MOST_SHOWN])) for kind, own in kinds
+            (
+                kind,
+                describe_kind(kind)["rows"][2:],
+                [one for one in sheets if one.item.kind is kind],
+                len(own[:-MOST_SHOWN]),
+            )
+            for kind, own in kinds
         ],
         has_files=any(cell.file for one in sheets for cell in one.cells) or any(own[MOST_SHOWN:] for _k, own in kinds),
         others=[kind for kind in list_personal_data() if not kind.is_findable],

@@ -79,10 +79,9 @@ def set_answer_days(request: Request) -> HttpResponse:
 def answer_request(request: Request, public_id: str) -> HttpResponse:
     """Show a request, to answer it or to correct its answer."""
     found = _find_request(request, public_id)
-    said = {"outcome": found.outcome, "answer": found.answer, "is_done": found.outcome and not found.effect_due_on}
     return answer_form(
         request,
-        AnswerForm(posted(request), initial=said),
+        AnswerForm(posted(request), asked=found),
         partial(actions.answer_request, request=found),
         template="people/rights/request.html",
         title=f"{found.right_name} · {found}",
@@ -100,13 +99,15 @@ def answer_request(request: Request, public_id: str) -> HttpResponse:
 def extend_request(request: Request, public_id: str) -> HttpResponse:
     """Take more days to answer."""
     found = _find_request(request, public_id)
+    if not (may := policies.is_extendable(found, now())):
+        messages.error(request, may.reason)
+        return redirect(found)
     return answer_form(
         request,
         ExtensionForm(posted(request)),
         partial(actions.extend_request, request=found),
         title=_("Extend the deadline"),
         lede=_("By %(n)s working days, and only once. This cannot be undone.") % {"n": EXTENSION_DAYS},
-        obstacle=policies.is_extendable(found, now()).reason,
         button=_("Extend the deadline"),
         back=Link(str(found), found.get_absolute_url()),
         done=_("Saved."),
