@@ -19,6 +19,8 @@ pytestmark = pytest.mark.slow
 def test_keeps_every_stored_value(original: Installation, upgraded: Installation) -> None:
     # What the portal keeps is worked out from the rest, at each upgrade.
     released = {table: names for table, names in columns(original).items() if not table.startswith("portal_")}
+    for table in ("consultations_participant", "gatherings_registration", "questionnaires_response"):
+        released[table] = [name for name in released[table] if name != "groups"]  # counts now: see test_sensitive.py
 
     before, after = rows(original, released), rows(upgraded, released)
 
