@@ -30,6 +30,7 @@ from tequio.record import queries as record
 
 _AT_ONCE = 200  # items of one query
 _TITLE_LENGTH = 70
+_MOST_ROWS = 30  # values of one item on a page
 
 
 @dataclass
@@ -60,7 +61,8 @@ class Sheet:
     def rows(self) -> list[tuple[Any, str]]:
         """Its labels and values as a page says them."""
         zone = self.place.time_zone if self.place else get_current_timezone_name()
-        return [(one.label, _write_value(one.value, zone)) for one in self.cells]
+        rest = [("…", _("It stands in your download."))] if self.cells[_MOST_ROWS:] else []
+        return [(one.label, _write_value(one.value, zone)) for one in self.cells[:_MOST_ROWS]] + rest
 
 
 def read_sheets(items: Sequence[Item]) -> list[Sheet]:
