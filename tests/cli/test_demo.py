@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 import requests
 
-from tests import golang
+from tests import golang, programs
 from tests.cli.installation import Installation
 from tests.cli.test_backup import contents
 from tests.demo import Told, copy_demo
@@ -23,6 +23,16 @@ from tequio.people.models import User
 import json, sys
 logins = dict(line.split()[-2:] for line in '''{said}'''.splitlines() if "@" in line)
 print(len(logins), all(User.objects.get(email=email).check_password(word) for email, word in logins.items()))
+"""
+
+HINTED = """
+from tequio.files import queries
+from tequio.files.models import File
+from tequio.files.screening.hints import find_hints
+import json
+files = {file.public_copy_id: file for file in File.objects.filter(screening__scans__0__isnull=False)}.values()
+read = [(f.title, find_hints(queries.read_unboxed(f), dict.fromkeys(f.screening.scans, True), "%s")) for f in files]
+print(json.dumps([len(read), [title for title, one in read if one.is_grave or not one.is_whole]]))
 """
 
 WAITING = """
@@ -146,6 +156,14 @@ def test_it_leaves_the_worker_no_index_to_make_again(told: tuple[Installation, s
 
     assert lacks_index == "False"
     assert int(waiting) < int(in_the_record) / 10, "only of the invented datasets and the witness, which come later"
+
+
+def test_none_of_its_pictures_and_scans_is_taken_for_personal_data(told: tuple[Installation, str]) -> None:
+    programs.need("tesseract-ocr-spa")
+
+    count, withheld = json.loads(told[0].tell(HINTED % programs.need("tesseract-ocr")))
+
+    assert (count >= 8, withheld) == (True, [])
 
 
 def test_what_it_tells_is_alive_today(told: tuple[Installation, str]) -> None:

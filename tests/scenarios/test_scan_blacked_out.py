@@ -2,11 +2,14 @@
 
 from __future__ import annotations
 
+import re
 from datetime import datetime
+from itertools import pairwise
 from pathlib import Path
 from typing import Any
 from zipfile import ZipFile
 
+import pypdfium2
 import pytest
 from django.core.cache import cache
 from django.test import Client
@@ -101,7 +104,7 @@ def test_a_box_is_drawn(world: Any, visit: Visit, pointer: str) -> None:
             page.mouse.down()
             page.mouse.move(**last)
             page.mouse.up()
-    page.get_by_role("checkbox").nth(1).uncheck()
+    page.get_by_label(re.compile(r"Filas 1[67]–2[01], columnas [23]–[45]")).uncheck()
     assert (axe(page), overflow(page), page.locator("path.off").count()) == ([], 0, 1)
     with page.expect_navigation():
         page.get_by_role("button", name="Guardar y ver el resultado").click()
@@ -126,3 +129,17 @@ def test_a_box_is_typed_without_javascript(world: Any, visit: Visit) -> None:
     publish(page)
 
     assert not scans.has_red(download(world.piece))
+
+
+@pytest.mark.browser
+@pytest.mark.parametrize("look", [Look(), Look(NARROW)], ids=["wide", "narrow"])
+def test_row_numbers_never_overprint_and_the_grid_prints_on_one_sheet(world: Any, visit: Visit, look: Look) -> None:
+    page = visit(locate(world.piece, "boxes", 1), look=look, cookies=world.cookies)
+    printed = pypdfium2.PdfDocument(page.pdf(format="Letter"))
+    numbers = [set(one.get_textpage().get_text_range().split()) for one in printed]
+    assert any({str(n) for n in range(1, 41)} <= one for one in numbers)
+
+    for ratio in ("17 / 22", "4 / 3", "3 / 1", "6 / 1"):
+        page.locator(".sheet img").evaluate("(one, ratio) => one.style.aspectRatio = ratio", ratio)
+        tops = [one.bounding_box()["y"] for one in page.locator(".row-numbers span:visible").all()]
+        assert min(below - above for above, below in pairwise(tops)) >= 11, ratio

@@ -6,6 +6,7 @@ from typing import Any
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 TITLE_LENGTH = 300
 CREDIT_LENGTH = 200
@@ -93,7 +94,7 @@ class Sharing(models.TextChoices):
 
     WHOLE = "whole", _("Everybody may read it all")
     PART = "part", _("Everybody may read it without those columns")
-    BLACK = "black", _("Everybody may read it without what was blacked out")
+    BLACK = "black", _("The blacked-out copy is approved: no other is published")
     NONE = "none", _("Nobody else reads it")
 
 
@@ -107,6 +108,9 @@ class Reading(models.TextChoices):
 
 # The grid over a page, by which a box is told without a pointer; and how many boxes a page takes.
 ROWS, COLUMNS, MOST_BOXES = 40, 20, 400
+# What stands before the numbers of a box: for one, and for several.
+ROW_WORDS = pgettext_lazy("grid", "Row"), pgettext_lazy("grid", "Rows")
+COLUMN_WORDS = pgettext_lazy("grid", "column"), pgettext_lazy("grid", "columns")
 
 
 # What was found, as the plural that a list says. Kinds that are not here are "other personal data".

@@ -38,6 +38,6 @@ class Migration(migrations.Migration):
         migrations.AlterField(
             model_name='screening',
             name='sharing',
-            field=models.CharField(blank=True, choices=[('whole', 'Everybody may read it all'), ('part', 'Everybody may read it without those columns'), ('black', 'Everybody may read it without what was blacked out'), ('none', 'Nobody else reads it')], max_length=5),
+            field=models.CharField(blank=True, choices=[('whole', 'Everybody may read it all'), ('part', 'Everybody may read it without those columns'), ('black', 'The blacked-out copy is approved: no other is published'), ('none', 'Nobody else reads it')], max_length=5),
         ),
     ]

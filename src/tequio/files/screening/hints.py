@@ -22,7 +22,9 @@ from tequio.tables.mexico import clabe, curp, telephone
 MOST = 300  # hints of a page
 _MARGIN = 4  # thousandths of a page around what was read
 _LONGEST = 6  # words in which one value is written, or split
+_FIRM = 1  # faults with which a find may still withhold a file
 _ALIKE = ("0OQD", "1IL", "1TJ", "2Z", "4A", "5S", "6G", "7T", "8B", "9S")
+_PATTERNS = ("1ILTJ", "0OQDC", "4A", "8BE", "MNHW")  # what rows of bars, rings or figures are read as
 _STROKES = str.maketrans("¡!|[]ÍÓÁÉÚÑ$", "IIIIJIOAEUXS")
 _AS_DIGITS = str.maketrans("OoQDIl|!¡SsBZ", "0000111115582")
 _LABEL = re.compile(r"^[^\W\d]{3,9}\.?:|^(?i:tel|cel)\.")
@@ -66,13 +68,14 @@ class Hinted:
 
 def find_hints(copy: bytes, pages: Mapping[str, bool], tesseract: str) -> Hinted:
     """Read some pages of a public copy, named as `find_scans` does; `pages` says of each whether it is a scan."""
-    found, contacts, is_grave = {}, set(), False
+    found, contacts, is_grave = {}, set[str](), False
     for page, lines in _read_pages(copy, pages, tesseract):
         matched = match_lines(lines)
-        found[page] = [{"kind": kind, "box": box} for kind, _value, box in matched]
+        found[page] = [{"kind": kind, "box": box} for kind, _value, box, _is_firm in matched]
         if pages[page]:
-            is_grave |= any(kind in _KEYS for kind, _value, _box in matched)
-            contacts |= {value for _kind, value, _box in matched}
+            firm = {value: kind for kind, value, _box, is_firm in matched if is_firm}
+            is_grave |= any(kind in _KEYS for kind in firm.values())
+            contacts |= firm.keys()
     hinted = {page: hints for page, hints in found.items() if hints}
     return Hinted(hinted, len(found) == len(pages), is_grave or len(contacts) >= MANY)
 
@@ -89,16 +92,16 @@ def _read_pages(copy: bytes, pages: Mapping[str, bool], tesseract: str) -> Itera
             yield from ((page, lines) for lines in read.values())
 
 
-def match_lines(lines: Sequence[Words]) -> list[tuple[str, str, Box]]:
-    """Return what looks like a person's key or contact on a page: its kind, what was read, and its box."""
+def match_lines(lines: Sequence[Words]) -> list[tuple[str, str, Box, bool]]:
+    """Return what looks like a person's key or contact on a page: its kind, text and box, and whether it is firm."""
     is_told = any(_TOLD.search(text) for line in lines for text, _box in line)
-    found: list[tuple[str, str, Box]] = []
-    for kind, words in (one for line in lines for one in _match_line(line, is_told)):
+    found: list[tuple[str, str, Box, bool]] = []
+    for kind, words, faults in (one for line in lines for one in _match_line(line, is_told)):
         lefts, tops, rights, bottoms = zip(*(box for _text, box in words), strict=True)
         edges = min(lefts) - _MARGIN, min(tops) - _MARGIN, max(rights) + _MARGIN, max(bottoms) + _MARGIN
         box = [min(max(edge, 0), boxes.WHOLE) for edge in edges]
-        if box[0] < box[2] and box[1] < box[3] and not is_covered(box, [one for _kind, _value, one in found]):
-            found.append((kind, re.sub(r"\W", "", "".join(text for text, _box in words)), box))
+        if box[0] < box[2] and box[1] < box[3] and not is_covered(box, [one[2] for one in found]):
+            found.append((kind, re.sub(r"\W", "", "".join(text for text, _box in words)), box, faults <= _FIRM))
         if len(found) == MOST:
             break
     return found
@@ -111,7 +114,7 @@ def is_covered(hint: Box, black: Sequence[Box]) -> bool:
     return all(any(one[0] <= x <= one[2] and one[1] <= y <= one[3] for one in black) for x, y in points)
 
 
-def _match_line(line: Words, is_told: bool) -> Iterator[tuple[str, Words]]:
+def _match_line(line: Words, is_told: bool) -> Iterator[tuple[str, Words, int]]:
     """Yield the runs of words that are a value; of those that overlap, the one with the fewest faults."""
     texts = [_LABEL.sub("", text) for text, _box in line]
     runs = [
@@ -120,11 +123,11 @@ def _match_line(line: Words, is_told: bool) -> Iterator[tuple[str, Words]]:
         for end in range(start + 1, min(start + _LONGEST, len(line)) + 1)
         if texts[start] and (judged := _judge_words(texts[start:end], is_told and _stands_alone(texts, start, end)))
     ]
-    taken: list[tuple[int, int, str]] = []
-    for _faults, _length, start, end, kind in sorted(runs):
-        if all(end <= first or last <= start for first, last, _kind in taken):
-            taken.append((start, end, kind))
-    yield from ((kind, line[start:end]) for start, end, kind in sorted(taken))
+    taken: list[tuple[int, int, str, int]] = []
+    for faults, _length, start, end, kind in sorted(runs):
+        if all(end <= first or last <= start for first, last, _kind, _faults in taken):
+            taken.append((start, end, kind, faults))
+    yield from ((kind, line[start:end], faults) for start, end, kind, faults in sorted(taken))
 
 
 def _stands_alone(texts: Sequence[str], start: int, end: int) -> bool:
@@ -147,9 +150,15 @@ def _judge_words(words: Sequence[str], is_told: bool) -> tuple[str, int] | None:
             if abs(len(key) - len(shape)) <= most and re.search(_LETTERED[kind], key)
             if (faults := _count_faults(key, shape)) + (len(words) > 1) <= most
         ]
-        if near:
-            return min(near, key=lambda one: one[1])
+        if near and not _is_pattern(key):
+            kind, faults = min(near, key=lambda one: one[1])
+            return kind, faults if count >= 4 else max(faults, _FIRM + 1)  # a date read as letters is a guess
     return _judge_number(text, is_told) if count >= 6 else None
+
+
+def _is_pattern(key: str) -> bool:
+    """Tell whether a text repeats itself as a drawing does: few characters, or nearly all of one look."""
+    return len(set(key)) < 6 or any(sum(map(key.count, alike)) > len(key) * 3 / 4 for alike in _PATTERNS)
 
 
 def _is_mail(words: Sequence[str]) -> bool:

@@ -2,7 +2,10 @@
 
 from __future__ import annotations
 
+import os
 from io import BytesIO
+from pathlib import Path
+from typing import Any
 
 import pikepdf
 import pytest
@@ -11,6 +14,7 @@ import typst
 from tequio.files.publiccopy.blackout import black_out
 from tequio.files.screening.hints import find_hints, match_lines
 from tequio.files.tests import scans
+from tequio.paper.pdfs import boxes
 from tests import programs
 
 MISREAD = {
@@ -38,7 +42,7 @@ def match(*lines: str) -> list[tuple[str, list[int]]]:
         [(text, (10 + 50 * at, 10 + 50 * row, 50 + 50 * at, 30 + 50 * row)) for at, text in enumerate(line.split())]
         for row, line in enumerate(lines)
     ]
-    return [(kind, list(box)) for kind, _value, box in match_lines(placed)]
+    return [(kind, list(box)) for kind, _value, box, _is_firm in match_lines(placed)]
 
 
 @pytest.mark.parametrize(("kind", "text"), [(kind, text) for kind, texts in MISREAD.items() for text in texts])
@@ -48,6 +52,37 @@ def test_a_misread_value_gets_one_box_around_all_its_words(kind: str, text: str)
 
 def test_a_telephone_that_lost_a_digit_counts_where_the_page_speaks_of_telephones() -> None:
     assert (len(match("55 000 0101")), len(match("Teléfono", "55 000 0101"))) == (0, 1)
+
+
+@pytest.mark.parametrize("text", ["MiT1T1101I1T11TTS", "TITT111111111", "OOOO000000HOOOOO00", "AAAA010101AAA"])
+def test_a_drawing_that_is_read_as_a_key_gets_none(text: str) -> None:
+    assert match(text) == []
+
+
+@pytest.mark.parametrize(
+    ("line", "is_grave"),
+    [("IELR800101MDFNNSO9", True), ("IELR800101MDFNS09", True), ("ELRBO0101MDFNS09", False),
+     ("IELRBOO1O1MDFNNSO9", False), (" o ".join(f"55 0000 010{n}" for n in range(5)), True),
+     ("Teléfono " + " o ".join(f"55 000 010{n}" for n in range(5)), False)],
+)  # fmt: skip
+def test_a_guess_gets_a_box_and_only_a_firm_find_withholds(line: str, is_grave: bool, monkeypatch: Any) -> None:
+    words = [(text, (40 * at, 10, 40 * at + 30, 30)) for at, text in enumerate(line.split())]
+    monkeypatch.setattr(boxes, "read_words", lambda *_asked: {1: [words]})
+
+    hinted = find_hints(b"%PDF-", {"1": True}, "tesseract")
+
+    assert (list(hinted.pages), hinted.is_grave) == (["1"], is_grave)
+
+
+def test_no_line_of_the_reference_sources_is_taken_for_a_key() -> None:
+    sources = sorted(Path(os.environ.get("TEQUIO_REFERENCE", ""), "spec/sources").glob("*.txt"))
+    if not sources:
+        pytest.skip("TEQUIO_REFERENCE does not hold the sources")
+    lines = [line for one in sources for line in one.read_text().splitlines() if any(map(str.isdigit, line))]
+
+    found = [one for line in lines for one in match_lines([[(text, (10, 10, 50, 30)) for text in line.split()]])]
+
+    assert (len(lines) > 100, [one for one in found if one[0] in ("curp", "ine", "rfc")]) == (True, [])
 
 
 def test_other_numbers_and_addresses_get_none() -> None:

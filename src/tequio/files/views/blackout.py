@@ -16,7 +16,7 @@ from tequio.files.forms import BlackoutForm, BoxesForm
 from tequio.files.models import File, describe_hints
 from tequio.files.publiccopy.blackout import black_out
 from tequio.files.views import FileRequest
-from tequio.files.vocab import COLUMNS, PERSONAL_DATA, ROWS
+from tequio.files.vocab import COLUMN_WORDS, COLUMNS, PERSONAL_DATA, ROW_WORDS, ROWS
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.paper.pdfs.boxes import WHOLE, Box
@@ -37,7 +37,7 @@ def show_blackout(request: FileRequest, public_id: str) -> HttpResponse:
         with form.showing_refusals():
             for one in (*twins, file):
                 actions.publish_blackout(file=one, boxes=boxes, **form.arguments, actor=request.actor, at=now())
-            messages.success(request, _("The public copy is now the blacked-out one. The earlier copy was erased."))
+            messages.success(request, _("You approved the blacked-out copy."))
             return redirect(request.path)
     shown: dict[str, Any] = {
         "file": file,
@@ -61,7 +61,7 @@ def draw_boxes(request: FileRequest, public_id: str, number: str) -> HttpRespons
             return redirect("files:blackout", public_id)
     shown: dict[str, Any] = {"file": file, "found": file.screening, "form": form, "number": at, "count": len(pages)}
     shown |= {"boxes": _list_boxes(file, pages[at - 1], form), "rows": range(ROWS), "columns": range(COLUMNS)}
-    return keep_private(page(request, "files/boxes.html", **shown))
+    return keep_private(page(request, "files/boxes.html", row_words=ROW_WORDS, column_words=COLUMN_WORDS, **shown))
 
 
 @require_safe
@@ -127,13 +127,13 @@ def _list_boxes(file: File, name: str, form: BoxesForm) -> list[dict[str, Any]]:
 
 def _describe_box(box: Box) -> dict[str, Any]:
     left, top, right, bottom = box
-    rows, columns = (
-        f"{first * count // WHOLE + 1}–{(last - 1) * count // WHOLE + 1}"
-        for first, last, count in ((top, bottom, ROWS), (left, right, COLUMNS))
-    )
     return {
         "value": ",".join(map(str, box)),
         "path": f"M{left} {top}H{right}V{bottom}H{left}Z",
-        "rows": rows,
-        "columns": columns,
+        "place": f"{_name_range(top, bottom, ROWS, ROW_WORDS)}, {_name_range(left, right, COLUMNS, COLUMN_WORDS)}",
     }
+
+
+def _name_range(start: int, end: int, count: int, words: tuple[object, object]) -> str:
+    first, last = start * count // WHOLE + 1, (end - 1) * count // WHOLE + 1
+    return f"{words[0]} {first}" if first == last else f"{words[1]} {first}–{last}"

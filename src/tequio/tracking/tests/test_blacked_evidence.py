@@ -55,6 +55,11 @@ def download(piece: Any) -> bytes:
     return b"".join(answer.streaming_content)
 
 
+def find_warnings(world: Any) -> list[Any]:
+    page = html.fromstring(world.client.get(world.kind.thing.get_absolute_url()).text)
+    return page.xpath("//*[contains(@class, 'messages')]//p[contains(., 'sigue siendo privado')]")
+
+
 def read_by_tesseract(content: bytes) -> str:
     command = [programs.need("tesseract-ocr"), "-", "-", "-l", "spa", "--psm", "6"]
     picture = scans.encode(scans.list_pictures(content)[-1], "PNG")
@@ -72,6 +77,7 @@ def test_the_reference_scan_is_hinted_held_and_published_without_its_data(world:
     tasks.read_scans.call()
     assert sorted(one["kind"] for one in Screening.objects.get().hints["1"]) == ["curp"] * 3 + ["telephone"] * 3
     assert (review(world, piece, "no"), is_public(piece)) == ("accepted", False)
+    assert "Sus imágenes parecen" in find_warnings(world)[0].text_content()
 
     draw(world.client, piece)
     approve(world.client, piece)
@@ -113,6 +119,27 @@ def test_by_the_grid_with_no_tesseract_and_no_job_undoes_it(
     assert "se tacharon" in Client().get(piece.get_absolute_url()).text
     assert b"".join(world.client.get(piece.file.original_url).streaming_content) == content
     assert (tasks.files_to_read(has_tesseract=False).count(), tasks.files_to_read(has_tesseract=True).count()) == (0, 1)
+
+
+@pytest.mark.parametrize("world", ["milestone", "indicator"], indirect=True)
+@pytest.mark.parametrize(("cause", "answer", "is_told"), [("pictured", "no", 1), ("pictured", "yes", 0), ("", "no", 0)])
+def test_a_no_that_leaves_it_private_says_where_to_go_on(world: Any, cause: str, answer: str, is_told: int) -> None:
+    piece = submit(world)
+    Screening.objects.update(cause=cause)
+
+    assert review(world, piece, answer) == "accepted"
+
+    links = [one.find("a").get("href") for one in find_warnings(world)]
+    assert links == [locate(piece, "sharing")] * is_told
+
+
+def test_a_box_in_one_row_or_column_is_named_in_the_singular(world: Any) -> None:
+    piece = submit(world)
+    draw(world.client, piece, box=["0,125,1000,150", "50,0,100,50"])
+
+    shown = world.client.get(locate(piece, "boxes", 1)).text
+
+    assert ("Fila 6, columnas 1–20" in shown, "Filas 1–2, columna 2" in shown) == (True, True)
 
 
 def test_it_can_be_redone_hidden_and_shown_whole(world: Any) -> None:

@@ -10,6 +10,7 @@ from django.db.models import QuerySet
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import URLPattern, re_path
+from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from tequio.evidence.models import Piece
@@ -125,3 +126,13 @@ def ask_to_resubmit(
         back=back,
         done=_("The evidence was handed in. Somebody of another institution will review it."),
     )
+
+
+def confirm_review(request: Request, file_id: int | None) -> None:
+    """Say that a review is saved and, if its file still waits for a decision, why and where to make it."""
+    messages.success(request, _("Your review is saved, with your role and the date."))
+    found = files.screenings_of([file_id]).get(file_id) if file_id else None
+    if found and found.file.is_private and not (found.sharing or found.needs_answer):
+        said = _("The file is still private."), found.get_cause_display()
+        link = found.get_absolute_url(), _("Decide who may read it")
+        messages.warning(request, format_html('{} {} <a href="{}">{}</a>', *said, *link))

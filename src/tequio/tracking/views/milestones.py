@@ -35,7 +35,7 @@ from tequio.tracking import actions, policies, queries
 from tequio.tracking.forms import EvidenceForm, ReportForm, ResubmissionForm, ReviewForm
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.counts import list_counted
-from tequio.tracking.views.asked import ask_to_resubmit, hand_in, milestone_of
+from tequio.tracking.views.asked import ask_to_resubmit, confirm_review, hand_in, milestone_of
 from tequio.tracking.vocab import Left, Status
 from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
 from tequio.web.page import canonical, page
@@ -112,7 +112,7 @@ def review(request: Request, public_id: str, slug: str, evidence_id: str) -> Htt
     if form.is_valid():
         with form.showing_refusals():
             actions.review_evidence(evidence=piece, **form.cleaned_data, actor=request.actor, at=clock.now())
-            messages.success(request, _("Your review is saved, with your role and the date."))
+            confirm_review(request, piece.file_id)
             return redirect(found.get_absolute_url() + "#evidence")
     return _show_milestone(request, found, review_form=form, reviewed=piece)
 

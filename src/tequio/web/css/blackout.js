@@ -19,18 +19,18 @@ function stretch(event) {
   return [left, top, right, bottom];
 }
 
-function nameRange(first, last, numbers) {
-  const count = form.querySelector(numbers).children.length;
-  return `${Math.floor((first * count) / WHOLE) + 1}–${Math.ceil((last * count) / WHOLE)}`;
+function nameRange(start, end, numbers) {
+  const { children: { length }, dataset } = form.querySelector(numbers);
+  const first = Math.floor((start * length) / WHOLE) + 1, last = Math.ceil((end * length) / WHOLE);
+  return first === last ? `${dataset.one} ${first}` : `${dataset.many} ${first}–${last}`;
 }
 
 function addBox(box, path) {
-  const line = form.querySelector("template").content.cloneNode(true), words = line.querySelector("span");
+  const line = form.querySelector("template").content.cloneNode(true);
   path.dataset.box = box.join();
   Object.assign(line.querySelector("input"), { value: path.dataset.box, checked: true });
-  words.textContent = words.textContent
-    .replace("R–R", nameRange(box[1], box[3], ".row-numbers"))
-    .replace("C–C", nameRange(box[0], box[2], ".column-numbers"));
+  const place = [nameRange(box[1], box[3], ".row-numbers"), nameRange(box[0], box[2], ".column-numbers")];
+  line.querySelector("label").append(place.join(", "));
   list.append(line);
   list.hidden = false;
 }

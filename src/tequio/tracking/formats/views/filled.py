@@ -28,7 +28,7 @@ from tequio.tracking.formats.models import FilledFormat, FormatEvidence
 from tequio.tracking.formats.views.formats import format_of
 from tequio.tracking.forms import ReviewForm
 from tequio.tracking.queries.counts import list_counted
-from tequio.tracking.views.asked import ask_to_resubmit, commitment_of, hand_in
+from tequio.tracking.views.asked import ask_to_resubmit, commitment_of, confirm_review, hand_in
 from tequio.tracking.views.downloads import hand_over_records
 from tequio.web.forms import RefusableForm, WithdrawalForm, posted, reason_field
 from tequio.web.page import page
@@ -125,7 +125,7 @@ def review(request: Request, public_id: str, slug: str, filled_id: str, piece_id
     if form.is_valid():
         with form.showing_refusals():
             actions.review_indicator(piece=piece, **form.cleaned_data, actor=request.actor, at=clock.now())
-            messages.success(request, _("Your review is saved, with your role and the date."))
+            confirm_review(request, piece.file_id)
             return redirect(f"{found.get_absolute_url()}#p-{piece.public_id}")
     return _show_filled_format(request, found, reviewed=(piece.pk, form))
 
