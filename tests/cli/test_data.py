@@ -256,11 +256,12 @@ def test_victims_without_names_are_warned_of_and_written_coarser(tmp_path: Path)
 
     said = tequio("check", file, code=4)
     tequio("convert", file, tmp_path / "meses.csv", "--coarsen", "months", code=4)
-    tequio("convert", file, tmp_path / "años.csv", "--coarsen", "years")
+    written = tequio("convert", file, tmp_path / "años.csv", "--coarsen", "years")
 
     assert "40 de 40 filas son únicas" in said
     assert "--coarsen years (filas únicas: 0)" in said
-    assert "1,60 a 69,Mujer,Arma blanca,2024" in (tmp_path / "años.csv").read_text(encoding="utf-8").splitlines()
+    assert "Se quitaron estas columnas: numero, lugar_hecho." in written
+    assert "60 a 69,Mujer,Arma blanca,2024" in (tmp_path / "años.csv").read_text(encoding="utf-8").splitlines()
     assert "--coarsen" in tequio("convert", file, tmp_path / "x.csv", "--coarsen", "days", code=2)
     places = reference_table("municipio-con-nombre.csv")
     assert "No se encontraron" in tequio("convert", places, tmp_path / "x.csv", "--coarsen", "years", code=1)

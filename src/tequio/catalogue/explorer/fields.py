@@ -24,6 +24,7 @@ _PLAIN = re.compile(r"\w[\w -]{0,59}")  # a name that can stand for itself in an
 _ISO = re.compile(r"([0-9]{4})(?:-([0-9]{2})(?:-([0-9]{2}))?)?")
 _INSTANT = re.compile(r"[0-9]{4}-[0-9]{2}-[0-9]{2}T[0-9:.]{5,15}")
 _YEARS = {"ano", "anio", "year", "ejercicio"}
+_DAYS = {"fecha", "dia", "date", "day", "nacimiento"}  # whose days may have been cut to years elsewhere
 _CODES = {"id", "folio", "clave", "cve", "codigo", "cp", "expediente"}
 _NO_AMOUNTS = (Role.KEY, Role.STATE, Role.MUNICIPALITY, Role.LATITUDE, Role.LONGITUDE)
 _TRUTHS = dict.fromkeys((YES, "true", "yes", "verdadero", "1"), YES) | dict.fromkeys((NO, "false", "falso", "0"), NO)
@@ -114,7 +115,8 @@ def _describe_column(column: Described, place: int) -> Field:
     summary, is_whole = column.summary, column.type.endswith(("INT", "INTEGER"))
     words = set(re.split(r"[\W_]+", fold(column.name)))
     ends = [str(summary.get(end, "")) for end in ("least", "most")]
-    is_year = is_whole and all(re.fullmatch(r"(19|20)\d\d", one) for one in ends) and bool(words & _YEARS)
+    is_year = is_whole and all(re.fullmatch(r"(19|20)\d\d", one) for one in ends) and bool(words & (_YEARS | _DAYS))
+    is_year = is_year or bool(summary.get("is_year"))
     return Field(
         column.name,
         _choose_key(column.name, place),
@@ -122,7 +124,7 @@ def _describe_column(column: Described, place: int) -> Field:
         visible(column.title or column.name),
         column.type == "TIMESTAMP",
         column.unit,
-        is_code=column.role in _NO_AMOUNTS or (is_whole and bool(words & (_CODES | _YEARS))),
+        is_code=is_year or column.role in _NO_AMOUNTS or (is_whole and bool(words & (_CODES | _YEARS))),
         is_year=is_year,
         distinct=summary.get("distinct"),
         filled=summary.get("filled", 0),

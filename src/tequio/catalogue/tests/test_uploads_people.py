@@ -8,6 +8,7 @@ from typing import Any
 import pytest
 
 from tequio.catalogue.demo.requests import write_requests
+from tequio.catalogue.explorer.fields import make_fields
 from tequio.catalogue.tests.test_uploads_report import AT, check, post, publish, read_page, read_stored, world
 from tequio.catalogue.tests.worlds_checking import check_here, make_curp
 from tequio.catalogue.uploads import actions
@@ -56,6 +57,32 @@ def test_what_was_promised_of_a_coarser_table_is_what_is_left(world: Any) -> Non
     assert set(read_stored(publish(world, upload))["parquet"]) == {
         (band, sex, 2024) for band in ("20 a 29", "30 a 39", "40 a 49") for sex in "HM"
     }
+
+
+VISITS = "Folio,Grupo de edad,Sexo,Colonia,Atención,Diagnóstico\n" + "".join(
+    f"{n + 1},{('15 a 19', '20 a 24', '25 a 29')[n % 3]},{'HM'[n % 2]},Sector {n % 7},"
+    f"2024-{n % 11 + 1:02}-{n % 27 + 1:02},Asma\n"
+    for n in range(60)
+)
+
+
+def test_ranges_of_age_wait_for_a_decision_which_leaves_out_the_folio_and_shows_years_as_years(world: Any) -> None:
+    upload = check(world, VISITS)
+    assert upload.stage == Stage.UNDECIDED
+    assert "Colonia, Atención, Folio)" in read_page(world, upload)
+
+    version = publish(world, answer(world, upload, together="years"))
+
+    assert set(read_stored(version)["parquet"]) == {
+        (ages, sex, 2024, "Asma") for ages in ("15 a 19", "20 a 24", "25 a 29") for sex in "HM"
+    }
+    assert [one.show(2024) for one in make_fields(version.columns.all()) if one.is_year] == ["2024"]
+
+
+def test_a_folio_that_is_kept_beside_coarser_columns_is_warned_of(world: Any) -> None:
+    upload = answer(world, check(world, VISITS), do1="leave", do2="leave", do3="drop", do4="year", do5="leave")
+
+    assert "La columna «Folio» parece un folio" in read_page(world, upload)
 
 
 def test_the_requests_of_the_demo_single_nobody_out(world: Any, tmp_path: Path) -> None:

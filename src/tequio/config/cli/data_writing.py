@@ -75,9 +75,12 @@ def run_coarsen(file: Path, to: Path, part: str, terms: Terms, aside: Path | Non
     with checked.hold_file(file, terms, part=part) as held, _draft_file(to) as draft:
         is_short = tell_doubts(file, [one for one in held.found.findings if one.is_loss], shows_text=False)
         left = coarsen_table(held, code)
+        dropped = [one for one in held.table.columns if one not in left.table.columns]
         version = publish(left.table, left.found, held.scratch / "version", source="", sort=())
         _write_version(draft, version)
     typer.echo(_("%(rows)s rows were written to %(file)s.") % {"rows": f"{version.rows:,}", "file": to})
+    if dropped:
+        typer.echo(_("These columns were left out: %(columns)s.") % {"columns": ", ".join(dropped)})
     said = [*left.findings, *findings(left.open)]
     for text in dict.fromkeys(one.say(tongue()) for one in said):
         complain(text)

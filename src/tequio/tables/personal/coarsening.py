@@ -42,14 +42,17 @@ def write_decisions(changes: Sequence[tuple[str, str]]) -> list[dict[str, Any]]:
 
 
 def try_coarsenings(
-    connection: duckdb.DuckDBPyConnection, source: str, known: Mapping[str, Trait]
+    connection: duckdb.DuckDBPyConnection, source: str, known: Mapping[str, Trait], row_keys: Sequence[str] = ()
 ) -> tuple[Coarsening, ...]:
-    """Measure, in one pass, each way that differs from the others. Each different cell is made coarser only once."""
+    """Measure, in one pass, each way that differs from the others. Each different cell is made coarser only once.
+
+    Every way leaves out the `row_keys`: whoever knows a folio finds its person, and folios tell the order of the days.
+    """
     ways: dict[str, dict[str, Do]] = {}
     for code, usual in _WAYS.items():
         changes = {column: usual[trait] for column, trait in known.items() if trait in usual}
-        if changes not in ways.values():
-            ways[code] = changes
+        if changes and (way := changes | dict.fromkeys(row_keys, Do.DROP)) not in ways.values():
+            ways[code] = way
     keys: dict[str, list[str]] = {code: [] for code in ways}
     joins = []
     for at, column in enumerate(known):

@@ -2,7 +2,8 @@
 
 Source: L. Sweeney, "k-anonymity: a model for protecting privacy" (2002). A neighbourhood is small enough; a whole
 municipality only where the row tells something sensitive, or a very day. A table of counts has no person in a row: its
-small cells are the matter of `small`.
+small cells are the matter of `small`. Without an exact age a place is needed, and counts are believed sooner: most
+statistics are by range of age, sex and place.
 """
 
 from __future__ import annotations
@@ -13,7 +14,7 @@ from math import prod
 from typing import Any
 
 from tequio.tables.engine import quote_text
-from tequio.tables.personal.traits import AGES, DAYS, FAR, NEAR, Cells, Trait, read_traits
+from tequio.tables.personal.traits import AGES, DAYS, FAR, NEAR, Cells, Trait, list_row_keys, read_traits
 
 _COUNTS = (
     r"^((total|numero|num|nro|no|n|cantidad|cant) (de )?)?(total(es)?|cantidad|conteo|recuento|casos|personas|poblacion"
@@ -22,11 +23,13 @@ _COUNTS = (
 )
 _SURE_COUNTS = r"\b(conteo|recuento|casos|poblacion|pob|habitantes|defunciones|nacimientos|count)\b"
 _NO_COUNT = r"\b(id|folio|clave|cve|ani?o|dias?|mes(es)?|horas?|minutos?|monto|importe|costo|peso|talla)\b"
+_FIGURES = r"^([a-z]|[a-z]{2,}[aeo]s)\b|\b(total|valor|value|numero|num|no|cantidad|tasa|porcentaje|pct|[12][0-9]{3})\b"
+_OF_ONE = r"\b(hij[oa]s|semanas|ani?os|ingresos?|integrantes|dependientes|embarazos|gestas|partos|exterior|interior)\b"
 _SMALL = 100
 _NUMBER = r"[0-9][0-9,.]*"
 _EXACT_AGE = r"^ *[0-9]{1,4}(?:[.,][0-9]+)?(?: ?[Aa][ñÑnN][Oo][Ss]?)? *$"
 _LEAST_GRID = 12  # rows
-_LEAST_UNPLACED = 0.2  # of the rows are alone, where no place is smaller than a state
+_LEAST_UNPLACED = 0.2  # of the rows are alone, where no place is smaller than a state, or no age or day is exact
 _REPEATS = 5  # that chance would have brought about, had the rows been people
 
 Ask = Callable[[str], Sequence[Any]]  # the one row that some aggregates give
@@ -60,18 +63,33 @@ def is_summed(
     """
     numbers = [one for one, some in cells.items() if some and all(re.fullmatch(_NUMBER, cell) for cell in some)]
     figures = [one for one in numbers if traits.get(one, Trait.SEEMING_AGE) is Trait.SEEMING_AGE]
-    if not any(_may_count(plains[one], cells[one]) for one in figures):
+    is_called_so = not has_exact_age(traits.values()) and _has_figures(plains, {one: cells[one] for one in figures})
+    if not is_called_so and not any(_may_count(plains[one], cells[one]) for one in figures):
         return False
     keys = [one for one in cells if one not in figures]
     asked = [f"count(DISTINCT hash({', '.join(texts[one] for one in keys)}))"]
     asked += [f"approx_count_distinct({texts[one]})" for one in keys]
     rows, different, *counts = ask(f"count(*), {', '.join(asked)}")
+    if is_called_so and rows == different:
+        return True
     varieties: dict[str, int] = {}  # a place is often there twice, by key and by name
     for one, count in zip(keys, counts, strict=True):
         group = "" if traits.get(one) in {*NEAR, *FAR, Trait.STATE} else one
         varieties[group] = max(varieties.get(group, 1), count)
     is_repeated = 2 * max(counts) <= rows  # no key, such as an instant, tells the rows apart by itself
     return bool(is_repeated and rows == different and rows * rows >= 2 * _REPEATS * prod(varieties.values()))
+
+
+def _has_figures(plains: Mapping[str, str], numbers: Cells) -> bool:
+    """Tell whether some numbers are called as the figures of a group may be, and are not 1 of nearly all."""
+    keys = list_row_keys(plains, numbers)
+    return any(
+        re.search(_FIGURES, plains[one])
+        and not re.search(f"{_NO_COUNT}|{_OF_ONE}", plains[one])
+        and some.count("1") < 0.9 * len(some)
+        and (one not in keys or len(some) < _LEAST_GRID)
+        for one, some in numbers.items()
+    )
 
 
 def _may_count(plain: str, cells: Sequence[str]) -> bool:
@@ -85,8 +103,13 @@ def choose_traits(plains: Mapping[str, str], births: Sequence[str], cells: Cells
     traits = read_traits(plains, births, cells)
     if not _is_enough(set(traits.values())):
         return {}
-    first = next(column for age in AGES for column, trait in traits.items() if trait is age)
-    return {first: traits[first], **traits}
+    ages = [column for age in AGES for column, trait in traits.items() if trait is age]
+    return {column: traits[column] for column in (*ages[:1], *traits)}
+
+
+def has_exact_age(traits: Collection[str]) -> bool:
+    """Tell whether an age or a birth is among some traits, and not only a range."""
+    return any(one in traits for one in AGES)
 
 
 def _is_enough(has: Collection[Trait]) -> bool:
@@ -96,9 +119,12 @@ def _is_enough(has: Collection[Trait]) -> bool:
     with_sex = sex and (near or day or (place and sensitive))
     if Trait.BIRTH in has:
         return with_sex or place or (sex and sensitive)
-    if Trait.AGE in has:
-        return with_sex or (near and sensitive) or (day and (near or sensitive))
-    return with_sex and Trait.SEEMING_AGE in has and (place or Trait.STATE in has or sensitive)
+    with_age = with_sex or (near and sensitive) or (day and (near or sensitive))
+    if Trait.AGE in has or (Trait.AGE_RANGE in has and place and with_age):
+        return with_age
+    if Trait.SEEMING_AGE in has:
+        return with_sex and (place or Trait.STATE in has or sensitive)
+    return sex and day and (near or (place and sensitive))
 
 
 def choose_columns(plains: Mapping[str, str], births: Sequence[str]) -> tuple[list[str], list[str]]:
@@ -122,9 +148,10 @@ def select_alone(texts: Sequence[str], source: str, place: str, *, is_birth: boo
 
 
 def is_few(traits: Collection[Trait], rows: int, alone: int) -> bool:
-    """Tell whether too few rows are alone to speak of: without a small place, some always are."""
+    """Tell whether too few rows are alone to speak of: without a small place, or in wide groups, some always are."""
     is_placed = Trait.BIRTH in traits or not (NEAR | FAR).isdisjoint(traits)
-    return alone < (1 if is_placed else max(1, _LEAST_UNPLACED * rows))
+    is_exact = has_exact_age(traits) or not DAYS.isdisjoint(traits)
+    return alone < (1 if is_placed and is_exact else max(1, _LEAST_UNPLACED * rows))
 
 
 def is_grid(rows: int, alone: int, varieties: Sequence[int]) -> bool:

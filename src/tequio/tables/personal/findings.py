@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Collection, Iterable
 from dataclasses import replace
 from typing import Any
 
@@ -93,14 +93,18 @@ _ONE_IS_ENOUGH = ngettext(
 )
 _COARSENINGS = {
     "months": _(
-        "Ages in ranges of ten, births by year, other days by month, and no neighbourhood or exact place (this "
-        "changes %(changed)s). Rows that would still be like no other: %(n)s of %(total)s."
+        "Exact ages in ranges of ten, births by year, other days by month, and no neighbourhood, exact place, folio or "
+        "row number (this changes %(changed)s). Rows that would still be like no other: %(n)s of %(total)s."
     ),
     "years": _(
-        "Ages in ranges of ten, every day by its year, and no place smaller than a state (this changes %(changed)s). "
-        "Rows that would still be like no other: %(n)s of %(total)s."
+        "Exact ages in ranges of ten, every day by its year, and no place smaller than a state, folio or row number "
+        "(this changes %(changed)s). Rows that would still be like no other: %(n)s of %(total)s."
     ),
 }
+_ROW_KEY = _(
+    "Column “%(column)s” looks like a folio or a row number. Whoever knows one finds the person, and their order gives "
+    "back the order of the days. Leave it out too."
+)
 _OFFICIAL_CONTACT = ngettext(
     "Column “%(column)s”: 1 cell looks like contact data of an institution. See that it is nobody's own.",
     "Column “%(column)s”: %(n)s cells look like contact data of an institution. See that they are nobody's own.",
@@ -155,6 +159,12 @@ def _suspicion_findings(one: Suspicion) -> list[Finding]:
     if one.unchecked:
         found.append(warning(f"{code}-unchecked", _UNCHECKED, count=one.unchecked, column=one.column))
     return found + list_coarsenings(one)
+
+
+def list_kept_keys(first: Iterable[Suspicion], left: Collection[str]) -> list[Finding]:
+    """Warn of each folio that is `left` in a table whose other columns were made coarser."""
+    keys = dict.fromkeys(key for one in first for key in one.keys if key in left)
+    return [warning("personal-row-key", _ROW_KEY, column=key) for key in keys]
 
 
 def list_coarsenings(one: Suspicion) -> list[Finding]:

@@ -1,7 +1,7 @@
 """Who can still be singled out in a table after its treatment.
 
-A scan asks only of exact ages and days of birth. Here the columns are known to have singled people out, so a range of
-ages or a year counts like any other value.
+A scan lets a few rows pass that are alone in wide groups. Here the columns are known to have singled people out, so a
+range of ages or a year counts like any other value, and so does each row.
 """
 
 from __future__ import annotations

@@ -26,7 +26,7 @@ from tequio.tables.personal.setting import Noun, is_called_after, read_noun, rea
 from tequio.tables.personal.sifting import Candidates, Few, Sought, find_candidates, select_few, select_rows
 from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion, Verdict
 from tequio.tables.personal.tally import Tally, judge_candidates
-from tequio.tables.personal.traits import Cells, Trait
+from tequio.tables.personal.traits import Cells, Trait, list_row_keys
 
 MOST_CANDIDATES = 200_000  # different texts of one kind in one column
 MOST_ROWS = 5  # numbers of rows that are told as examples
@@ -157,13 +157,16 @@ class _Look:
             return [one for one in suspicions if is_listed or one not in births]
         if not traits or (not births and combination.is_summed(plains, traits, cells, texts, self._read_row)):
             return suspicions
-        return suspicions + self._suspect_together(traits, cells)
+        told = {*traits, *(one.column for one in suspicions if one.needs_decision)}
+        keys = list_row_keys(plains, {column: some for column, some in cells.items() if column not in told})
+        return suspicions + self._suspect_together(traits, cells, tuple(keys))
 
-    def _suspect_together(self, traits: Mapping[str, Trait], cells: Cells) -> list[Suspicion]:
+    def _suspect_together(self, traits: Mapping[str, Trait], cells: Cells, keys: tuple[str, ...]) -> list[Suspicion]:
         known = {column: trait for column, trait in traits.items() if trait is not Trait.SENSITIVE}
         texts, is_birth = [self._text_sql(one) for one in known], Trait.BIRTH in known.values()
-        is_exact = is_birth or all(map(str.isdecimal, cells[next(iter(known))]))
-        asked = combination.select_alone(texts, self.source, self.place, is_birth=is_exact, most_rows=MOST_ROWS)
+        has_age = combination.has_exact_age(known.values())
+        is_any_row = is_birth or not has_age or all(map(str.isdecimal, cells[next(iter(known))]))
+        asked = combination.select_alone(texts, self.source, self.place, is_birth=is_any_row, most_rows=MOST_ROWS)
         ((rows, alone, firsts),) = self.connection.execute(asked).fetchall()
         if combination.is_few(set(known.values()), rows or 0, alone):
             return []
@@ -173,9 +176,9 @@ class _Look:
                 return []
         together = tuple(one for one in self.columns if one in traits)
         how = Confidence.LIKELY if len(known) < len(traits) else Confidence.POSSIBLE
-        ways = () if self.is_wary else try_coarsenings(self.connection, self.source, known)
+        ways = () if self.is_wary else try_coarsenings(self.connection, self.source, known, keys)
         found = Suspicion(COMBINATION, "", alone, rows, how, rows=tuple(map(self.number, firsts)), together=together)
-        return [replace(found, column=one, trait=traits[one], coarsenings=ways) for one in together]
+        return [replace(found, column=one, trait=traits[one], coarsenings=ways, keys=keys) for one in together]
 
     def _read_cells(self) -> Cells:
         """Return the beginnings of some cells of each column, from stretches that lie evenly in the table."""

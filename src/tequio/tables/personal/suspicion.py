@@ -51,7 +51,8 @@ class Suspicion:
 
     Of a COMBINATION there is one for each of the columns that are `together`; its `cells` are the rows that are alone.
     So of STILL_ALONE, where leaving out any one of the columns that are `enough` leaves no row alone. `trait` is
-    what the column tells (traits.py), and `coarsenings` what can be done with all of them.
+    what the column tells (traits.py), and `coarsenings` what can be done with all of them. `keys` are the table's
+    folios and numbers of rows.
     """
 
     kind: str
@@ -67,6 +68,7 @@ class Suspicion:
     enough: tuple[str, ...] = ()
     trait: str = ""
     coarsenings: tuple[Coarsening, ...] = ()
+    keys: tuple[str, ...] = ()
 
     @property
     def share(self) -> float:

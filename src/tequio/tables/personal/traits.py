@@ -24,6 +24,7 @@ class Trait(StrEnum):
 
     AGE = "age"
     SEEMING_AGE = "seeming-age"  # numbers that are spread as ages are, and nothing says that they are
+    AGE_RANGE = "age-range"
     BIRTH = "birth"
     SEX = "sex"
     POINT = "point"  # a coordinate
@@ -47,6 +48,14 @@ DAYS = frozenset({Trait.DAY, Trait.DAY_OF_MONTH})
 Cells = Mapping[str, Sequence[str]]  # some of each column, without the empty ones
 
 _AGE = r"^edad|^age\b|\b(edad|age)( (en )?(anos|anios))?$|\b(ano|anio|anyo) (de )?nac(imiento)?\b|\bani?os cumplidos\b"
+_AGE_GROUP = r"\b(edad(es)?|age|etari[oa]s?|etare[oa]s?|quinquenal)\b"
+_RANGE = (
+    r"(de |entre )?[0-9]{1,2} ?(a|al|y|to|-|–) ?[0-9]{1,3}( a[ñn]os)?"
+    r"|(de )?[0-9]{2}( a[ñn]os)? ?(\+|[yo] m[aá]s).*|(menor(es)?|menos|mayor(es)?|m[aá]s) de [0-9]{1,2}( a[ñn]os?)?"
+)
+_UNNAMED = r"(columna|col|campo|var|[a-z]{1,2}) ?[0-9]*"
+_ROW_KEY = r"\b(folios?|id|identificador|consecutivo|expediente|carpeta|averiguacion|nuc|ticket|uuid)\b"
+_NUMBERED = r"(no|n|num|nro|numero|clave|cve|codigo|registro|caso|acta|ficha)\b(?! (de )?[a-z]+s\b)"
 _YEARS = r"^(ani?os|years)\b"
 _NOT_ONE = r"\b(promedio|media|mediana|minima|maxima|min|max|grupo|rango|tramo|tipo|unidad)\b"
 _OF_THINGS = (
@@ -95,17 +104,19 @@ _NO_ANSWER = re.compile(
     re.IGNORECASE,
 )
 _MOST, _HALF = 0.8, 0.5  # of the cells
-_LEAST_AGES, _OLDEST, _MOST_SEXES = 8, 110, 12
+_LEAST_AGES, _OLDEST, _MOST_SEXES, _MOST_RANGES = 8, 110, 12, 25
 
 
 def read_traits(plains: Mapping[str, str], births: Sequence[str], cells: Cells) -> dict[str, Trait]:
-    """Return what each column tells, in the table's order; nothing where no column holds the age of a person."""
+    """Return what each column tells, in the table's order; nothing where none holds the age or the sex of a person."""
     cells = {column: _drop_blanks(cells[column]) for column in plains if column in cells}
     ages = {
         column: Trait.BIRTH if column in births else _read_age(plain, cells.get(column, ()))
         for column, plain in plains.items()
     }
-    if not any(ages.values()) or any(re.search(_ANIMALS, plain) for plain in plains.values()):
+    ages |= {one: Trait.AGE_RANGE for one, some in cells.items() if not ages[one] and _are_ranges(plains[one], some)}
+    has_people = any(ages.values()) or any(_has_sexes(plains[one], some) for one, some in cells.items())
+    if not has_people or any(re.search(_ANIMALS, plain) for plain in plains.values()):
         return {}
     said = {column: _spell_cells(some) for column, some in cells.items()}
     if any(_share_matching(some, _BEASTS) >= _MOST for some in said.values()):
@@ -120,6 +131,43 @@ def read_traits(plains: Mapping[str, str], births: Sequence[str], cells: Cells) 
     if not {Trait.DAY_OF_MONTH, Trait.MONTH} <= set(traits.values()):
         traits = {column: one for column, one in traits.items() if one not in (Trait.DAY_OF_MONTH, Trait.MONTH)}
     return {column: trait for column, trait in traits.items() if trait}
+
+
+def list_row_keys(plains: Mapping[str, str], cells: Cells) -> list[str]:
+    """Return the columns that hold a folio or the number of the row, by which a row is found whatever else it says."""
+    return [column for column, some in cells.items() if _are_row_keys(plains[column], _drop_blanks(some))]
+
+
+def _are_row_keys(plain: str, cells: Sequence[str]) -> bool:
+    different = set(cells)
+    if len(different) < 2:
+        return False
+    if re.search(_ROW_KEY, plain):  # the people of one case share its folio
+        return len(different) > 0.25 * len(cells)
+    if len(different) < 0.95 * len(cells):
+        return False
+    if re.match(_NUMBERED, plain) or _share_matching(cells, r"(?=.*[a-z])(?=.*[0-9]{2})[\w/-]+") >= _MOST:
+        return True
+    numbers = {int(one) for one in different if one.isdecimal()}
+    return sum(one + 1 in numbers for one in numbers) >= _HALF * len(cells)
+
+
+def _are_ranges(plain: str, cells: Sequence[str]) -> bool:
+    """Tell groups of ages: under a heading that says so, also those that have a name, such as “adolescente”."""
+    if not 1 < len(set(cells)) <= _MOST_RANGES or re.search(_OF_THINGS, plain):
+        return False
+    if re.search(_AGE_GROUP, plain) and re.search(r"\b(grupos?|rangos?|tramo|group|range|quinquenal)\b", plain):
+        return True
+    is_open = re.search(_AGE_GROUP, plain) or re.fullmatch(f"{_UNNAMED}|grupo|rango|ani?os", plain)
+    return bool(is_open) and _share_matching(cells, _RANGE) >= _HALF
+
+
+def _has_sexes(plain: str, cells: Sequence[str]) -> bool:
+    """Tell sexes where no age says that the rows are people: a “género” may be of music, or of trees."""
+    if not cells or len(set(cells)) > _MOST_SEXES:
+        return False
+    is_coded = re.search(_SEX, plain) and all(map(str.isdecimal, cells))
+    return bool(is_coded or re.search(r"\bsexo?\b", plain) or _are_sexes(_spell_cells(cells)))
 
 
 def _drop_blanks(cells: Sequence[str]) -> list[str]:
@@ -165,7 +213,7 @@ def _are_ages(cells: Sequence[str]) -> bool:
 
 def _are_births(plain: str, cells: Sequence[str]) -> bool:
     """Tell whether days under a heading that says nothing are spread over as many years as births are."""
-    if not re.fullmatch(r"(columna|col|campo|var|[a-z]{1,2}) ?[0-9]*", plain) or not _are_days(cells):
+    if not re.fullmatch(_UNNAMED, plain) or not _are_days(cells):
         return False
     years = sorted(int(year) for one in cells if (found := _DAY.fullmatch(one)) and (year := found["y"] or found["z"]))
     return len(years) >= _LEAST_AGES and years[-2] - years[1] >= 25

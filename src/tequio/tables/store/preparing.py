@@ -121,7 +121,7 @@ def prepare_version(
         source = "" if screened.is_treated else asked.source or files.hash_file(file)
         version = publish(screened.table, screened.found, into, source=source)
         opened = _open_version(version, held, stack)
-        columns = _tell_columns(version, opened)
+        columns = _mark_years(_tell_columns(version, opened), decided)
         if not any(one["role"] == KEY for one in columns):
             repeated = find_repeated_key(opened, [one["name"] for one in columns])
             version = replace(version, findings=(*version.findings, *repeated))
@@ -194,6 +194,12 @@ def _tell_screening(held: checked.Held, screened: Screened, decided: Decisions) 
     told["officials"] = list_official_names(held.table.columns, screened.suspicions)
     told["coarsenings"] = _tell_coarsenings(held)
     return told | ({"problem": mending.say_in_both(screened.problem)} if screened.problem else {})
+
+
+def _mark_years(columns: Sequence[dict[str, Any]], decided: Decisions) -> list[dict[str, Any]]:
+    """Say in its summary that a column of days was made one of years, which its name does not tell."""
+    years = {one.column for one in decided.columns if one.do is Do.YEAR}
+    return [one | {"summary": {**one["summary"], "is_year": True}} if one["name"] in years else one for one in columns]
 
 
 def _tell_coarsenings(held: checked.Held) -> list[dict[str, Any]]:

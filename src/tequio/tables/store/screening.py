@@ -20,7 +20,9 @@ from tequio.tables.loading import Loaded
 from tequio.tables.personal import decisions as deciding
 from tequio.tables.personal import treatment
 from tequio.tables.personal.coarsening import OFFERS, write_decisions
+from tequio.tables.personal.combination import has_exact_age
 from tequio.tables.personal.decisions import OFFICIALS, Decision, Decisions, Do
+from tequio.tables.personal.findings import list_kept_keys
 from tequio.tables.personal.officials import list_official_names
 from tequio.tables.personal.remaining import suspect_remaining
 from tequio.tables.personal.scan import scan
@@ -96,7 +98,8 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
         treated = treatment.apply(connection, "data", decided, "treated")
     except Unreadable as problem:
         return Screened(held.table, held.found, first, undecided, problem=problem)
-    alone = _find_still_alone(held, decided, first)
+    is_coarser = not decided.by and any(one.kind == COMBINATION and one.column in altered for one in first)
+    alone = suspect_remaining(connection, "treated", held.table.columns, first, held.table.number) if is_coarser else []
     connection.execute("DROP TABLE data")
     connection.execute("CREATE TABLE data AS SELECT COLUMNS(*)::VARCHAR FROM treated ORDER BY ALL")
     connection.execute("DROP TABLE treated")
@@ -105,6 +108,8 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
     found = assess(table)
     known = {(one.column, one.kind) for one in first}
     again = [replace(one, rows=()) for one in found.suspicions if one.needs_decision]
+    if is_coarser and not has_exact_age({one.trait for one in again}):  # `alone` has judged those columns
+        again = [one for one in again if one.kind != COMBINATION]
     fresh = [one for one in again if (one.column, one.kind) not in known]
     left = [
         *(one for one in undecided if one.kind != COMBINATION),
@@ -112,7 +117,8 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
         *(one for one in fresh if _is_news(one, seen) and not (decided.by and one.kind == COMBINATION)),
         *(() if _is_answered_for(alone, decided, seen) else alone),
     ]
-    return Screened(table, found, [*alone, *first, *fresh], left, True, treated.findings())
+    said = [*treated.findings(), *list_kept_keys(first, treated.columns if is_coarser else ())]
+    return Screened(table, found, [*alone, *first, *fresh], left, True, said)
 
 
 def coarsen_table(held: Held, code: str) -> Screened:
@@ -125,14 +131,6 @@ def coarsen_table(held: Held, code: str) -> Screened:
     if screened.problem:
         raise screened.problem
     return screened
-
-
-def _find_still_alone(held: Held, decided: Decisions, first: Sequence[Suspicion]) -> list[Suspicion]:
-    """Measure the treated table again, if a column that singled people out was changed. Counts hide who is alone."""
-    altered = list_altered(held.table.columns, decided)
-    if decided.by or not any(one.kind == COMBINATION and one.column in altered for one in first):
-        return []
-    return suspect_remaining(held.table.connection, "treated", held.table.columns, first, held.table.number)
 
 
 def _is_answered_for(alone: Sequence[Suspicion], decided: Decisions, seen: Seen) -> bool:

@@ -225,7 +225,9 @@ class DecisionsForm(ReportForm):
     def arguments(self) -> dict[str, Any]:
         """The decisions."""
         given, together = self.cleaned_data, self._decide_together()
-        decisions: list[dict[str, Any]] = [{"column": self.columns[int(one)], "do": "drop"} for one in given["dropped"]]
+        keys = [place for place, name in enumerate(self.columns) if name in together and place not in self.suspects]
+        dropped = sorted({*map(int, given["dropped"]), *keys})
+        decisions: list[dict[str, Any]] = [{"column": self.columns[one], "do": "drop"} for one in dropped]
         for place in self.suspects:
             column, way = self.columns[place], given[f"do{place}"]
             is_as_before = (

@@ -39,6 +39,8 @@ def few(chance: random.Random) -> int:
 
 
 AGE, SEX, TOWN, DAY = between(14, 80), any_of("Hombre", "Mujer"), any_of(*TOWNS), days()
+RANGE = any_of("15 a 19", "20-24", "De 25 a 29 años", "30 a 34", "60 y más")
+NEAR, ILL = any_of("Centro", "Norte", "Sur"), any_of("Asma", "Dengue", "Diabetes")
 
 
 def suspect(header: str, rows: Sequence[Sequence[Any]]) -> list[Suspicion]:
@@ -77,6 +79,16 @@ def invent(makers: Sequence[Make], rows: int = 120) -> list[list[object]]:
             "seeming-age sex point point day",
         ),
         ("edad,sexo,cve_loc", (AGE, SEX, between(1, 9, "11020000{}")), "age sex locality-key"),
+        (
+            "Grupo de edad,Sexo,Colonia,Fecha,Diagnóstico",
+            (RANGE, SEX, NEAR, DAY, ILL),
+            "age-range sex near day sensitive",
+        ),
+        ("a,b,c,d", (RANGE, SEX, TOWN, DAY), "age-range sex far day"),
+        ("grupo etario,barrio,fecha", (any_of("Joven", "Adulto"), NEAR, DAY), "age-range near day"),
+        ("edad,sexo,colonia", (RANGE, SEX, between(1, 30, "Sector {}")), "age-range sex near"),
+        ("Sexo,Colonia,Fecha de atención", (SEX, NEAR, DAY), "sex near day"),
+        ("a,b,c,d", (SEX, TOWN, DAY, ILL), "sex far day sensitive"),
     ],
 )
 def test_people_are_found_under_any_headings(header: str, makers: Sequence[Make], traits: str) -> None:
@@ -99,6 +111,9 @@ def test_people_are_found_under_any_headings(header: str, makers: Sequence[Make]
         ("edad del inmueble,colonia,fecha", (AGE, any_of("Centro", "Sur"), DAY)),
         ("edad,sexo,colonia,fecha", (between(1, 15), any_of("Macho", "Hembra"), any_of("Centro", "Sur"), DAY)),
         ("nivel del puesto,sexo,ciudad,fecha de salida", (AGE, SEX, TOWN, DAY)),
+        ("grupo de edad,sexo,colonia,fecha,casos", (RANGE, SEX, NEAR, DAY, few)),
+        ("grupo de edad,sexo,colonia,mes,diagnóstico", (RANGE, SEX, NEAR, days("%Y-%m"), ILL)),
+        ("género,colonia,fecha", (any_of("Rock", "Danzón"), NEAR, DAY)),
     ],
 )
 def test_nobody_is_found_among_counts_and_things(header: str, makers: Sequence[Make]) -> None:
@@ -113,6 +128,37 @@ def test_counts_are_known_without_a_heading_though_most_groups_are_missing() -> 
 
     assert suspect("edad,sexo,municipio,causa,x", counts) == []
     assert suspect("edad,sexo,municipio,causa,x", people) != []
+
+
+@pytest.mark.parametrize("figure", ["atendidos", "valor", "Número de personas atendidas", "2024", "total"])
+def test_counts_by_range_sex_place_and_day_are_no_people(figure: str) -> None:
+    groups = dict.fromkeys(map(tuple, invent((RANGE, SEX, NEAR, DAY, ILL))))
+    rows = [[*one, 1 + at % 7] for at, one in enumerate(groups)]
+
+    assert suspect(f"grupo de edad,sexo,colonia,fecha,diagnóstico,{figure}", rows) == []
+    for of_one in ("número de hijos", "días de estancia", "ocupación"):
+        assert suspect(f"grupo de edad,sexo,colonia,fecha,diagnóstico,{of_one}", rows) != []
+
+
+@pytest.mark.parametrize(
+    ("heading", "write", "is_key"),
+    [
+        ("Folio", lambda at: at // 2, True),
+        ("No.", lambda at: at + 1, True),
+        ("x", lambda at: 500 - at, True),
+        ("referencia", lambda at: f"CS-2025/{at * 37:05}", True),
+        ("monto", lambda at: 1000 + at * 37, False),
+        ("id_programa", lambda at: at % 4, False),
+    ],
+)
+def test_every_coarsening_leaves_out_the_keys_of_rows(
+    heading: str, write: Callable[[int], object], is_key: bool
+) -> None:
+    rows = [[write(at), *row] for at, row in enumerate(invent((RANGE, SEX, NEAR, DAY)))]
+
+    ways = suspect(f"{heading},grupo de edad,sexo,colonia,fecha", rows)[0].coarsenings
+
+    assert [(heading, "drop") in one.changes for one in ways] == [is_key, is_key]
 
 
 def test_instants_or_texts_that_tell_all_rows_apart_make_no_table_of_counts() -> None:
