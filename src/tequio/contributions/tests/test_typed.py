@@ -13,7 +13,7 @@ from tequio.contributions.forms import AnswerForm, ContributionForm
 from tequio.contributions.models import Contribution, thread_url
 from tequio.contributions.tests import worlds
 from tequio.web.screening import LONGEST
-from tests.contracts.leftovers import read_database
+from tests.dumping import dump_database
 
 REFERENCE = os.environ.get("TEQUIO_REFERENCE")
 CURP, TELEPHONE, MAIL = "QEZE850314MNLWRN09", "(81) 1234-5678", "zenaida@correo.example"
@@ -32,7 +32,7 @@ def read_form(answer, *ticked):
 
 
 def is_kept(datum):
-    return any(datum in one for one in read_database())
+    return datum in dump_database()
 
 
 @pytest.mark.skipif(not REFERENCE, reason="TEQUIO_REFERENCE is not set: the inputs are not here")

@@ -15,8 +15,8 @@ from hypothesis import strategies as st
 from tequio.tables.mexico import card, clabe
 from tequio.tables.personal.prose import MASK, find_personal, mask_finds
 from tests.chance import tries
-from tests.house.sources import ROOT
 
+ROOT = Path(__file__).parents[5]
 REFERENCE = os.environ.get("TEQUIO_REFERENCE")
 WRITTEN = {
     "curp": [
