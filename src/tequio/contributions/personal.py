@@ -79,6 +79,7 @@ REGISTER = (
             "catalogue:want",
             "consultations:propose",
             "consultations:enter_proposal",
+            "drafting:comments",
             "drafting:paragraph",
             "drafting:join_group",
             "drafting:note_group",

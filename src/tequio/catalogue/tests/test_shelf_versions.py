@@ -206,7 +206,7 @@ def test_a_new_version_inherits_the_words_of_the_last_and_of_later_drafts(nl, tm
     add_version(dataset, 2, {"tema": words, "sexo": {"kind": kind}, "gone": {}}, standing=standing)
     for one, unit in ((dataset, "días"), (dataset, "horas"), (add_dataset(nl.culture), "ajena")):
         add_version(one, None, {"tema": {"unit": unit}})
-    prepared = replace(worlds._copy_version(worlds.REQUESTS, tmp_path, None), changes={"added": 1})
+    prepared = replace(worlds._copy_version(worlds.REQUESTS, tmp_path, None, worlds.Asked()), changes={"added": 1})
     version = actions.keep_version(dataset=dataset, prepared=prepared, **nl.by)
     assert_saved(version, rows=6, source_sha256=digest(worlds.REQUESTS), changes={"added": 1}, created_at=AT)
     assert_saved(version.columns.get(name="tema"), title="Tema", description="", unit="horas", role="key")

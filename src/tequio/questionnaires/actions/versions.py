@@ -22,7 +22,7 @@ from tequio.questionnaires.actions.questionnaires import delete_questionnaire
 from tequio.questionnaires.actions.questions import lock_version
 from tequio.questionnaires.events import QuestionsChanged, VersionDeleted, VersionPublished
 from tequio.questionnaires.models import Question, Questionnaire, Version
-from tequio.questionnaires.vocab import State
+from tequio.questionnaires.vocab import Audience, State
 from tequio.record.actions import audit
 
 
@@ -48,7 +48,7 @@ class VersionWorkflow(Workflow[Version]):
     def check_ready(self, item: Version, at: datetime) -> None:
         if not item.questions.exists():
             raise Refused(None, _("It has no questions yet: add one first."))
-        if not item.questions.filter(is_sensitive=False).exists():
+        if item.questionnaire.audience == Audience.ANYBODY and not item.questions.filter(is_sensitive=False).exists():
             raise Refused(None, _("All its questions are sensitive: add one that is not."))
 
     def check_unused(self, item: Version) -> None:
