@@ -34,7 +34,7 @@ def fill() -> None:
     """Speak in the slots below."""
     queries.typed_texts.add(lambda: [queries.CONTRIBUTIONS, _ORGANISATIONS])
     jobs.timetables.add(tasks.timetable)
-    people.duties.add(list_duties)
+    people.duties.add_if_used(list_duties)
     beside.returned.add(mask_again)
 
 
@@ -48,7 +48,7 @@ def list_duties(officer: people.Officer, at: datetime) -> list[Duty]:
         "%(count)s public text seems to hold personal data", "%(count)s public texts seem to hold personal data", count
     )
     url = reverse("contributions:finds", args=[place.slug])
-    return [Duty(f"{place.urn}:finds", _("To review"), what % {"count": count}, url, step=_("Review"), is_awaited=True)]
+    return [Duty(f"{place.urn}:finds", "review", what % {"count": count}, url, step=_("Review"), is_awaited=True)]
 
 
 def mask_again(type: str, body: dict[str, Any]) -> None:

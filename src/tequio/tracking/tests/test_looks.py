@@ -73,7 +73,7 @@ def test_on_a_desk_what_must_be_read_first_stands_above_the_button(
     draft = plans.lab(world, world.plan, clock.now(), title="Un borrador")
     for actor, path, words in (
         (world.coordination, reverse("plans:delete_draft", args=["nl", draft.public_id]), "main .notice"),
-        (world.liaison, reverse("people:delete-account"), "main > ul"),
+        (world.liaison, reverse("people:delete-account"), "main .columns"),
         (world.coordination, reverse("account_email"), "main h1"),
     ):
         page = visit(path, cookies={"sessionid": client_of(actor).cookies["sessionid"].value})
