@@ -64,6 +64,8 @@ VERBS = (
     "turn",
 )
 OTHERS = {
+    "contributions.can_decide_finds": "it moderates personal data in a text, not the work that the text tells of",
+    "people.can_answer_requests": "the law has the controller answer for its own data; the appeal goes elsewhere",
     "lab.can_answer_handover": "an institution says what it takes on itself",
     "people.can_judge": "the rule itself",
     "evidence.can_review_work_of": "tells whom a place names for it; can_review asks it last, of one piece",

@@ -65,7 +65,8 @@ def list_routes(resolver, prefix=""):
 
 @pytest.mark.parametrize("app", APPS)
 def test_every_column_says_whether_it_holds_personal_data(app):
-    columns = set().union(*map(list_open_columns, apps.get_app_config(app).get_models()))
+    own = (one for one in apps.get_app_config(app).get_models() if ".tests." not in one.__module__)
+    columns = set().union(*map(list_open_columns, own))
 
     silent = sorted(columns - list_registered() - set(list_impersonal()))
 

@@ -58,11 +58,14 @@ class Sheet:
     cells: list[Cell]
 
     @property
-    def rows(self) -> list[tuple[Any, str]]:
-        """Its labels and values as a page says them."""
+    def lists(self) -> list[dict[str, str]]:
+        """Its labels and values as a page says them; a label that comes again begins another list."""
         zone = self.place.time_zone if self.place else get_current_timezone_name()
-        rest = [("…", _("It stands in your download."))] if self.cells[_MOST_ROWS:] else []
-        return [(one.label, _write_value(one.value, zone)) for one in self.cells[:_MOST_ROWS]] + rest
+        made: list[dict[str, str]] = [{}]
+        for one in self.cells[:_MOST_ROWS]:
+            made += [{}] if str(one.label) in made[-1] else []
+            made[-1][str(one.label)] = _write_value(one.value, zone)
+        return [*made, {"…": _("It stands in your download.")}] if self.cells[_MOST_ROWS:] else made
 
 
 def read_sheets(items: Sequence[Item]) -> list[Sheet]:

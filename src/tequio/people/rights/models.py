@@ -49,7 +49,7 @@ class RightsRequest(models.Model):
         ordering = ["-received_on", "-pk"]
 
     def __str__(self) -> str:
-        return self.public_id.upper()
+        return f"{self.received_on.year}-{self.pk:04}"
 
     def get_absolute_url(self) -> str:
         return reverse("people:rights_request", args=[self.jurisdiction.slug, self.public_id])
