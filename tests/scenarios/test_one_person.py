@@ -130,13 +130,33 @@ def test_her_sensitive_answers_are_counted_and_stand_in_no_row(seen: dict[str, A
     assert "people_sensitivecount" not in seen["before"]["tables"]
 
 
+def omit_requests(tables: dict[str, Any]) -> dict[str, Any]:
+    """Return all tables but that of her requests, which the register names as kept: it holds them and her address."""
+    kind = find_kind("rights_request")
+    kept = kind.tables[0].model._meta.db_table
+    assert kind.stays
+    assert {name_form(code).partition(" (")[0] for code in tables[kept]} == {
+        "people:send_rights_request",
+        "her address",
+    }
+    return {table: codes for table, codes in tables.items() if table != kept}
+
+
 def test_erasing_one_address_leaves_the_other_whole(seen: dict[str, Any]) -> None:
-    assert join_codes(seen["between"]) & TIED == {code for code in TIED if code.startswith(SIGNED_IN)}
+    second = {code for code in TIED if code.startswith(SIGNED_IN)}
+    left = join_codes(omit_requests(seen["between"])) | {*seen["between"]["people_rightsrequest"]} & second
+
+    assert left & TIED == second
 
 
 def test_nothing_that_was_tied_to_her_is_left_anywhere(seen: dict[str, Any]) -> None:
     after = seen["after"]
-    places = [*after["tables"].items(), *after["files"].items(), *after["answers"].items(), *seen["at once"].items()]
+    places = [
+        *omit_requests(after["tables"]).items(),
+        *after["files"].items(),
+        *after["answers"].items(),
+        *seen["at once"].items(),
+    ]
     places.append(("the search", after["index"]))
 
     nobody(f"{name_form(code)} in {place}" for place, codes in places for code in codes if code in TIED)
