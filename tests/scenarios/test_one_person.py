@@ -142,6 +142,12 @@ def omit_requests(tables: dict[str, Any]) -> dict[str, Any]:
     return {table: codes for table, codes in tables.items() if table != kept}
 
 
+def omit_requests_on_disk(files: dict[str, Any], seen: dict[str, Any]) -> dict[str, Any]:
+    """Return what files hold, without those requests in SQLite's own."""
+    kept = {*seen["after"]["tables"]["people_rightsrequest"]}
+    return {path: {*codes} - kept if path == "tequio.sqlite3" else codes for path, codes in files.items()}
+
+
 def test_erasing_one_address_leaves_the_other_whole(seen: dict[str, Any]) -> None:
     second = {code for code in TIED if code.startswith(SIGNED_IN)}
     left = join_codes(omit_requests(seen["between"])) | {*seen["between"]["people_rightsrequest"]} & second
@@ -153,7 +159,7 @@ def test_nothing_that_was_tied_to_her_is_left_anywhere(seen: dict[str, Any]) -> 
     after = seen["after"]
     places = [
         *omit_requests(after["tables"]).items(),
-        *after["files"].items(),
+        *omit_requests_on_disk(after["files"], seen).items(),
         *after["answers"].items(),
         *seen["at once"].items(),
     ]
@@ -166,7 +172,8 @@ def test_nothing_that_was_tied_to_her_is_left_anywhere(seen: dict[str, Any]) -> 
 
 
 def test_only_her_files_wait_for_the_sweep_as_the_register_says(seen: dict[str, Any]) -> None:
-    waiting = {path.partition("/")[0] for path, codes in seen["unswept"].items() if TIED & {*codes}}
+    unswept = omit_requests_on_disk(seen["unswept"], seen)
+    waiting = {path.partition("/")[0] for path, codes in unswept.items() if TIED & {*codes}}
 
     assert waiting <= {*find_kind("files").folders}
     assert f"{SWEPT_WITHIN // timedelta(hours=1)} horas" in str(find_kind("files").stays)
