@@ -108,15 +108,17 @@ def world(db: None, at: datetime) -> Any:
 
 
 def read_columns() -> dict[str, list[str]]:
-    """Return every column of every table, with sessions opened, in the order of the rows."""
+    """Return every column of every table, in the order of the rows. Each key of the sessions counts as a column."""
     found = {
         f"{model._meta.label}.{field.attname}": [str(one) for one in rows.values_list(field.attname, flat=True)]
         for model in apps.get_models(include_auto_created=True)
         if (rows := model._base_manager.order_by("pk")).exists()
         for field in model._meta.concrete_fields
     }
-    sessions = [one.get_decoded().get("last_form", {}).get("typed", "") for one in Session.objects.order_by("pk")]
-    return found | {"what sessions remember": sessions}
+    del found["sessions.Session.session_data"]  # signed with the second in which it was written
+    sessions = [one.get_decoded() for one in Session.objects.order_by("pk")]
+    found |= {f"session.{key}": [str(one.get(key)) for one in sessions] for key in set().union(*sessions)}
+    return found | {"what sessions remember": [one.get("last_form", {}).get("typed", "") for one in sessions]}
 
 
 @every_form
