@@ -126,16 +126,16 @@ def prepare_version(
             repeated = find_repeated_key(opened, [one["name"] for one in columns])
             version = replace(version, findings=(*version.findings, *repeated))
         preview = [list(map(_cell_text, row)) for row in opened.execute(f"FROM data LIMIT {_PREVIEW}").fetchall()]
-        as_csv(opened, into / "version.csv", has_t=True)
-    key = list(asked.key) or [one["name"] for one in columns if one["role"] == KEY]
-    tell("comparing")
-    with ThreadPoolExecutor(1) as beside:
-        hashes = beside.submit(_finish_files, version, into)
-        changes, examples = compare_versions(before, version.database, key) if before else ({}, [])
+        key = list(asked.key) or [one["name"] for one in columns if one["role"] == KEY]
+        tell("comparing")
+        with ThreadPoolExecutor(1) as beside:
+            finishing = beside.submit(_finish_files, version, opened, into)
+            changes, examples = compare_versions(before, version.database, key) if before else ({}, [])
+        hashes = finishing.result()  # here a full disk still becomes a refusal
     report |= _tell_findings(findings, screened, version.findings)
     report |= {"preview": preview, "changes": changes, "changed": examples}
     told = _tell_quality(screened, version, decided, len(held.table.columns))
-    return Prepared(into, version.id, source, version.rows, hashes.result(), columns, told, changes, report)
+    return Prepared(into, version.id, source, version.rows, hashes, columns, told, changes, report)
 
 
 def list_sheets(file: Path) -> dict[str, int]:
@@ -221,8 +221,9 @@ def _open_version(version: Version, held: checked.Held, stack: ExitStack) -> duc
     return opened.execute(f"ATTACH {engine.quote_text(str(database))} AS finished (READ_ONLY); USE finished")
 
 
-def _finish_files(version: Version, into: Path) -> dict[str, str]:
-    """Give the CSV of a version its name; return the hashes of its files."""
+def _finish_files(version: Version, opened: engine.Readable, into: Path) -> dict[str, str]:
+    """Write the CSV of a version, which takes one processor; return the hashes of its files."""
+    as_csv(opened, into / "version.csv", has_t=True)
     files.place_file(into / "version.csv", into / f"{version.id}.csv")
     hashes = {one: files.hash_file(into / f"{version.id}.{one}") for one in ("csv", "rows.parquet", "cells.parquet")}
     return {"parquet": version.id, **hashes}
