@@ -34,7 +34,7 @@ from tequio.kit.renames import present_address
 
 log = logging.getLogger("tequio.jobs")
 
-ROUND = 1.0  # seconds between two looks at an empty queue
+ROUND = 0.25  # seconds between two looks at an empty queue
 UPKEEP = 60.0  # seconds between two looks at appointments and dead workers
 # Seconds that a thread computes while another waits. The other waits so long for each row that it reads, also under the
 # write lock: Python's own 5 ms would make seconds of a short transaction.
@@ -168,7 +168,7 @@ def _do_chores() -> list[int]:
 def _claim(worker: str, *among: Q) -> Row | None:
     """Take the next task that is due, so that no other worker does."""
     due = queries.due(now()).filter(*among)
-    if not due.exists():  # a read first: looking with a lock each second would make every writer wait
+    if not due.exists():  # a read first: looking with a lock in each round would make every writer wait
         return None
     with transaction.atomic():
         row: Row | None = due.select_for_update(skip_locked=True).first()
@@ -323,7 +323,7 @@ class _Heart(threading.Thread):
             except (Error, RuntimeError) as error:  # no database, or no room for a thread
                 log.debug("a beat or a look at the queues was missed: %s", error)
                 connection.close()
-            self.woken.wait(ROUND)
+            self.woken.wait(4 * ROUND)  # the main thread wakes it for new work
         connection.close()
 
     def start_queues(self) -> None:
