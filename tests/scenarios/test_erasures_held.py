@@ -6,6 +6,8 @@ from datetime import timedelta
 
 import pytest
 
+from tequio.contributions.models import Answer
+from tequio.contributions.tests import worlds as talk
 from tequio.forum import actions as forum
 from tequio.forum.tests.worlds_bodies import coalition
 from tequio.kit.actor import SYSTEM
@@ -39,6 +41,22 @@ def test_accepts_an_erased_note_and_not_one_that_vanishes(look, at):
 
     StatusChange.objects.filter(note="Falta el dictamen.").update(note="")
     assert second.urn in look()
+
+
+def test_accepts_an_erased_answer_and_not_one_that_vanishes(look, at):
+    world = worlds.nuevo_leon(at)
+    first, second = (talk.ask(world, world.lab, at, text=text)[0] for text in ("¿Cuándo sale?", "¿Ya salió?"))
+    talk.answer(first, world.liaison, at, text="Pronto, Zenaida.")
+    entry = entries_of(first.thread.subject).first()
+    talk.answer(second, world.liaison, at, text="Pronto, Zenaida.")
+    talk.answer(first, world.liaison, at, text="En agosto.")
+    assert look() == ""
+
+    erase_entry(event_id=entry.event_id, basis="asked", actor=SYSTEM, at=at)
+    assert look() == ""
+
+    Answer.objects.update(text="")
+    assert first.urn in look()
 
 
 def test_accepts_an_erased_applicant_juror_founder_and_member(look, at):

@@ -248,6 +248,7 @@ class PointAnswered(Fact):
             is_listed=True,
             says={"ruling": "ruling", "institution": "institution", "office": actor},
             cites={"text": "answer"},
+            emptied={"answer": "text"},
             under="thing",
         ),
     )

@@ -46,8 +46,9 @@ REGISTER = (
             "What you write, your files and your name or pseudonym. Never your email, nor the report of an error."
         ),
         stays=_(
-            "The day on which it came and the institution's answer, which account for its work. What you wrote in "
-            "the name of an institution stays too, without your email or your account."
+            "The day on which it came and the institution's answer, which account for its work; if the answer names "
+            "you, ask the office to erase it. What you wrote in the name of an institution stays too, without your "
+            "email or your account."
         ),
         tables=(
             Table(
@@ -87,6 +88,10 @@ REGISTER = (
         title="text",
         place="thread__jurisdiction",
         erase=_erase_contribution,
+        remedy=_(
+            "The office cannot reword what you wrote: it can mask personal data in it, or hide it. Until somebody "
+            "works on its answer, you can edit it with your private link; you can always erase it."
+        ),
     ),
     PersonalData(
         code="contribution-rows",

@@ -58,6 +58,7 @@ def fill() -> None:
     files.visibility.add(queries.files_visible)
     files.judges.add(queries.files_judged)
     beside.disclosable.add(queries.disclosable_values)
+    beside.cited.add(queries.list_cited_answers)
     beside.returned.add(erase_again)
     people.erasers.add(erase_copies)
     people.duties.add(duties)
@@ -118,6 +119,9 @@ def error_report_link(request: HttpRequest) -> list[tuple[Any, str]]:
 
 def erase_copies(event_id: str, names: Collection[str], actor: Actor, at: datetime) -> Collection[str]:
     """Erase what this room keeps of personal values of an entry, whoever may erase the entry's; say which."""
+    if "answer" in names and (entry := record.entry(event_id)) and (answer := queries.find_cited_answer(entry)):
+        actions.erase_answer(answer=answer, actor=actor, at=at)
+        return ("answer",)
     return actions.erase_copies(event_id=UUID(event_id), names=names, actor=actor, at=at)
 
 

@@ -14,6 +14,7 @@ from tequio.gatherings.registration.models import Registration, RegistrationLink
 from tequio.gatherings.registration.vocab import KEEP_DAYS
 from tequio.kit.actor import SYSTEM
 from tequio.kit.personal import PersonalData, Table
+from tequio.people.vocab import ELSEWHERE, Sector, Sex, Trait
 
 
 def _erase_registration(person: Registration, at: datetime) -> None:
@@ -34,8 +35,9 @@ REGISTER = (
         whose=_("Whoever registers for an event or a workshop, or comes to it."),
         what=_(
             "Your name, email and institution, the support that you ask for, and whether you came. Only the "
-            "organisers read them. The phones at the door hold your name, institution and code, and stop showing "
-            "them at the end of the day after the event."
+            "organisers read them. If you give them, also your sector, sex and municipality, which are only counted. "
+            "The phones at the door hold your name, institution and code, and stop showing them at the end of the "
+            "day after the event."
         ),
         purpose=_("To keep your place, write to you about the event and count who took part."),
         period=format_lazy(
@@ -64,18 +66,15 @@ REGISTER = (
                     "code": _("Code"),
                     "standing": _("Your place"),
                     "has_arrived": _("You came"),
+                    **{one.value: one.label for one in (Trait.SECTOR, Trait.SEX, Trait.MUNICIPALITY)},
                 },
-                internal=(
-                    "language",
-                    "plain_name",
-                    "marks",
-                    "joined_codes",
-                    "namesakes",
-                    "sector",
-                    "sex",
-                    "municipality",
-                ),
+                internal=("language", "plain_name", "marks", "joined_codes", "namesakes"),
                 addresses=("email",),
+                words={
+                    "sector": dict(Sector.choices),
+                    "sex": dict(Sex.choices),
+                    "municipality": {ELSEWHERE: _("Another municipality")},
+                },
             ),
             Table(RegistrationLink, internal=("token_hash",), parent="registration"),
             Table(Seating, internal=("walked_in",)),

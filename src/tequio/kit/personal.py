@@ -24,6 +24,7 @@ class Table:
     are never handed over: copies for searching, keys, secrets. `addresses` are the lookups, such as `author__email`,
     whose text holds her mail address. A table that belongs to the first of its kind names its foreign key as `parent`.
     With neither, its rows cannot be found from an address. `where` keeps the rows of a table that holds several kinds.
+    `words` has the labels of a column's codes, where its field has no choices.
     """
 
     model: type[Model]
@@ -32,6 +33,7 @@ class Table:
     addresses: Sequence[str] = ()
     parent: str = ""
     where: Mapping[str, Any] = field(default_factory=dict)
+    words: Mapping[str, Mapping[str, Any]] = field(default_factory=dict)
 
 
 @dataclass(frozen=True)
@@ -46,7 +48,8 @@ class PersonalData:
     `title` is the lookup that names an item, `place` that of its jurisdiction. `erase(row, at)` erases one as the site
     itself, through its app's actions, so that its address no longer finds it; it raises Refused where the office must
     decide. Without it, the whole item stays. She may change the `correctable` columns herself: they are saved as they
-    are, or by `correct(row, values, at)` where more follows from them.
+    are, or by `correct(row, values, at)` where more follows from them. `remedy` says how else it is put
+    right, if the office cannot.
     """
 
     code: str
@@ -67,6 +70,7 @@ class PersonalData:
     place: str = ""
     erase: Callable[[Any, datetime], object] | None = None
     correctable: Sequence[str] = ()
+    remedy: Any = ""
     correct: Callable[[Any, Mapping[str, Any], datetime], object] | None = None
 
     @property

@@ -148,8 +148,8 @@ class Shown:
     files: Mapping[str, Callable[[Body], Any]] = field(default_factory=dict)
     # Fields that repeat a part of what another one says.
     within: Mapping[str, str] = field(default_factory=dict)
-    # Fields of `cites` that an erasure of the entry empties, in each row of its subject that has the same words.
-    emptied: tuple[str, ...] = ()
+    # By the name of an erased value, the field of `cites` that is empty then, wherever its subject has the same words.
+    emptied: Mapping[str, str] = field(default_factory=dict)
 
 
 NOWHERE = ""

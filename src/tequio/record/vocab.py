@@ -24,6 +24,7 @@ FIELDS = {
     "file": _("attached file"),
     "reason": _("reason given to the person"),
     "note": _("note of the report"),
+    "answer": _("text of the answer"),
 }
 
 # What the columns of the table of entries hold, as a page says it.

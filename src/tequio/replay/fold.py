@@ -369,7 +369,7 @@ class Fold:
             for shown in self.book.get(kind, ()):
                 for name in body["data"]["names"] if shown.where == place else ():
                     if name in shown.emptied:
-                        self._base.execute(statements.EMPTY, [place, key, name, body["subject"], index])
+                        self._base.execute(statements.EMPTY, [place, key, shown.emptied[name], body["subject"], index])
                     for field, source in shown.erased.get(name, {}).items():
                         self._source(place, key, field, source, body, index)
 

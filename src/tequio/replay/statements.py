@@ -34,7 +34,8 @@ SAY = """
 """
 # What a field of one row cites is erased: so it is in every row of that subject whose field cites the same.
 EMPTY = """
-    UPDATE word SET hashed = 0, value = '""', idx = ?5 WHERE field = ?3 AND hashed = 1 AND value <> 'null'
+    UPDATE word SET hashed = 0, value = '""', idx = ?5
+    WHERE (field = ?3 OR field LIKE '%.' || ?3) AND hashed = 1 AND value <> 'null'
     AND value = (SELECT value FROM word WHERE place = ?1 AND key = ?2 AND field = ?3)
     AND (place, key) IN (SELECT place, key FROM thing WHERE subject = ?4)
 """

@@ -11,7 +11,7 @@ from django.db import transaction
 from tequio.contributions import policies, queries
 from tequio.contributions.actions import _grouping, _letters, _locking
 from tequio.contributions.events import AddressForgotten, ContributionErased, CopiesErased, ErrorErased
-from tequio.contributions.models import Contribution, Voice, VoiceLink
+from tequio.contributions.models import Answer, Contribution, Voice, VoiceLink
 from tequio.contributions.vocab import SIGNATURE, WITHHELD, State
 from tequio.files import actions as files
 from tequio.kit.actor import SYSTEM, Actor
@@ -72,6 +72,17 @@ def erase_copies(*, event_id: UUID, names: Collection[str], actor: Actor, at: da
     )
     audit(trace, actor=actor, at=at)
     return had
+
+
+@transaction.atomic
+def erase_answer(*, answer: Answer, actor: Actor, at: datetime) -> None:
+    """Erase the words of an answer, wherever its subject has them. Its ruling, office and day stay."""
+    contribution = _locking.lock_contribution(answer.point.contribution)
+    require(policies.can_erase_copies(actor, contribution))
+    place, subject = contribution.thread.jurisdiction.urn, contribution.thread.subject
+    Answer.objects.filter(point__contribution__thread__subject=subject, text=answer.text).update(text="")
+    trace = CopiesErased(tenant=place, subject=subject, contribution=contribution.urn, values=("answer",))
+    audit(trace, actor=actor, at=at)
 
 
 def _erase_values(contribution: Contribution, values: Collection[str], at: datetime) -> None:

@@ -69,7 +69,10 @@ class Point(models.Model):
 
 
 class Answer(models.Model):
-    """A reasoned answer of an office to a point. Never changed: a correction is one more, and the newest counts."""
+    """A reasoned answer of an office to a point. A correction is one more, and the newest counts.
+
+    It never changes, but its words can be erased by law.
+    """
 
     point = models.ForeignKey(Point, on_delete=models.PROTECT, related_name="answers")
     ruling = models.CharField(max_length=12, choices=Ruling.choices)

@@ -8,6 +8,7 @@ from tequio.contributions.queries.annexes import (
     name_parts,
     select_annex,
 )
+from tequio.contributions.queries.answers import find_cited_answer, list_answer_entries, list_cited_answers
 from tequio.contributions.queries.authors import (
     EditTerms,
     contribution_by_token,

@@ -137,7 +137,13 @@ def _show_contribution(
     if may_moderate and not found.is_hidden and not found.is_error:
         context["hide_form"] = HideForm()
         context["may_mask"] = any(map(find_personal, (found.text, found.name, found.source)))
-    return page(request, "contributions/contribution.html", **(context | bound))
+    return page(request, "contributions/contribution.html", **(context | _offer_erasing(request, found) | bound))
+
+
+def _offer_erasing(request: Request, found: Contribution) -> dict[str, Any]:
+    """Return the way to erase the answers to an erased contribution, which nobody can correct any more."""
+    may = found.is_withdrawn and policies.can_erase_copies(request.actor, found)
+    return {"answer_entries": queries.list_answer_entries(found) if may else []}
 
 
 def _offer_answering(request: Request, found: Contribution, answered: dict[int, AnswerForm]) -> dict[str, Any]:

@@ -10,6 +10,8 @@ import pytest
 from tequio.gatherings.registration import actions
 from tequio.gatherings.tests.worlds_forum import forum, offer, register
 from tequio.kit.policy import Refused
+from tequio.people.rights.exports import read_sheets
+from tequio.people.rights.queries import find_items, find_person
 from tests.dumping import dump_database
 from tests.erasing import erase_items, find_kind
 
@@ -38,6 +40,14 @@ def test_her_place_goes_to_the_first_who_waits(person: Any, at: datetime) -> Non
     waiting.refresh_from_db()
     assert waiting.standing == "placed"
     assert "zenaida" not in dump_database().lower()
+
+
+def test_she_reads_what_she_said_of_herself_in_words(world: Any, at: datetime) -> None:
+    register(offer(world, forum(world, at), at), at, 0, **HERS, sex="women", sector="academia", municipality="García")
+
+    (sheet,) = read_sheets(find_items(find_person(HERS["email"])))
+
+    assert sheet.lists[0].items() >= {("Sexo", "Mujeres"), ("Sector", "Academia"), ("Municipio", "García")}
 
 
 def test_whoever_came_is_still_counted(world: Any, person: Any) -> None:

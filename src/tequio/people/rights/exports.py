@@ -114,7 +114,8 @@ def _read_cells(table: Table, values: list[Any]) -> Iterator[Cell]:
         value = values.pop(0)
         file = values.pop(0) if field.related_model is File else ""
         if value not in (None, "", [], {}):
-            yield Cell(name, label, dict(field.flatchoices).get(value, value) if field.choices else value, file)
+            words = table.words.get(name) or dict(field.flatchoices)
+            yield Cell(name, label, words.get(value, value) if words else value, file)
 
 
 def name_things(sheets: list[Sheet]) -> list[Sheet]:

@@ -195,6 +195,13 @@ def test_her_pages_offer_to_erase_what_can_be_and_name_what_goes(world, client_o
     assert ("Líderes vecinales" in goes, "Solicitudes sobre datos personales" in stays) == (True, True)
 
 
+def test_does_not_offer_to_erase_everything_when_nothing_can_be(world, client_of, at):
+    ask(world, at)
+    assert "Borrar todo" not in client_of(None).get(link("own_data", at)).text
+    note_leader(world, at, HERS)
+    assert "Borrar todo" in client_of(None).get(link("own_data", at)).text
+
+
 def test_a_corrected_answer_has_its_own_day_and_keeps_the_first(world, client_of, by, at):
     asked, later = ask(world, at), at + timedelta(days=40)
     actions.answer_request(request=asked, outcome="denied", answer="No.", is_done=False, **by)

@@ -160,7 +160,7 @@ class StatusReported(Fact):
                 "happened_on": just(None),
             },
             cites={"note": "note"},
-            emptied=("note",),
+            emptied={"note": "note"},
         ),
     )
 

@@ -103,6 +103,7 @@ def show_data(request: Request, person: Person, token: str) -> HttpResponse:
             for kind, own in kinds
         ],
         has_files=any(cell.file for one in sheets for cell in one.cells) or any(own[MOST_SHOWN:] for _k, own in kinds),
+        may_erase=any(kind.is_erasable for kind, _own in kinds),
         others=[kind for kind in list_personal_data() if not kind.is_findable],
     )
 
@@ -164,13 +165,14 @@ def erase_item(request: Request, person: Person, token: str, key: str) -> HttpRe
         return redirect(_link_back(token).url)
     if sheet.item.kind.tables[0].model is User:
         return redirect("people:erase_data", token)
+    stays = sheet.item.kind.stays
     return answer_form(
         request,
         RefusableForm(posted(request)),
         partial(actions.erase_person, person=person, key=key),
         title=_("Erase “%(name)s”?") % {"name": sheet.title},
         lede=_("This cannot be undone."),
-        warnings=[Link(sheet.item.kind.stays, "")] if sheet.item.kind.stays else [],
+        warnings=[Link(_("What stays: %(what)s") % {"what": stays}, "")] if stays else [],
         button=_("Erase it"),
         is_danger=True,
         names_people=True,
@@ -206,16 +208,11 @@ def correct_item(request: Request, person: Person, token: str, key: str) -> Http
 def send_request(request: Request, person: Person, token: str) -> HttpResponse:
     """Ask a place for what one cannot do oneself."""
     sheet = _find_sheet(person, request.GET.get("dato", ""))
-    initial = {"right": request.GET.get("derecho", "")}
-    if sheet:
-        initial |= {
-            "text": f"{sheet.item.kind.name}: {sheet.title}\n",
-            "jurisdiction": sheet.place.slug if sheet.place else "",
-        }
-    form = RequestForm(posted(request), initial=initial)
+    form = RequestForm(posted(request), initial={"right": request.GET.get("derecho", ""), **_name_item(request, sheet)})
     words: dict[str, Any] = {
         "title": _("Ask the office about my data"),
         "lede": _("For what you cannot do here yourself. It is free, and you get a folio and a deadline by email."),
+        "warnings": [Link(sheet.item.kind.remedy, "")] if sheet and sheet.item.kind.remedy else [],
         "button": _("Send my request"),
         "back": _link_back(token),
         "names_people": True,
@@ -229,6 +226,16 @@ def send_request(request: Request, person: Person, token: str) -> HttpResponse:
         then=lambda made: _tell_requests(request, _link_back(token).url, "", [made]),
         **words,
     )
+
+
+def _name_item(request: Request, sheet: exports.Sheet | None) -> dict[str, str]:
+    """Begin a request with the item that it is about, and with its page if it has one."""
+    if sheet is None:
+        return {}
+    row = sheet.item.read_row()
+    url = f"{request.build_absolute_uri(row.get_absolute_url())}\n" if hasattr(row, "get_absolute_url") else ""
+    place = sheet.place.slug if sheet.place else ""
+    return {"text": f"{sheet.item.kind.name}: {sheet.title}\n{url}", "jurisdiction": place}
 
 
 def _find_sheet(person: Person, key: str) -> exports.Sheet | None:
