@@ -45,7 +45,12 @@ def test_the_coordination_erases_it_from_the_page_of_the_erased_question(at):
     page, address = asked.get_absolute_url(), reverse("people:erase-entry", args=[entry.event_id])
     coordination = sign_in(world.coordination)
     assert [address in one.get(page).text for one in (coordination, sign_in(world.liaison))] == [True, False]
-    assert NAMED in coordination.get(address).text
+    question = coordination.get(address).text
+    assert (NAMED in question, "El texto completo" in question, "Lo que respondieron" in question) == (
+        True,
+        True,
+        False,
+    )
     with denied("coordination"):
         erase_entry(event_id=entry.event_id, basis="asked", actor=world.liaison, at=at)
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import datetime
 from typing import Any, BinaryIO
 
@@ -51,6 +51,7 @@ class Kept:
     name: str
     erased_at: datetime | None = None
     value: str = ""
+    is_cited: bool = False  # an office's words, of which the entry holds the hash
 
     @property
     def said(self) -> str:
@@ -86,7 +87,7 @@ def kept_of(row: Entry) -> list[Kept]:
 
 def list_cited(row: Entry) -> list[Kept]:
     """Return the words that an entry cites by their hash and that can still be erased."""
-    return [one for answer in cited.ask(row) for one in answer]
+    return [replace(one, is_cited=True) for answer in cited.ask(row) for one in answer]
 
 
 def disclosures_in(public: Mapping[str, Collection[str]]) -> dict[str, list[str]]:
