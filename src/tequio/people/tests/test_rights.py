@@ -189,7 +189,7 @@ def test_her_pages_offer_to_erase_what_can_be_and_name_what_goes(world, client_o
 
     data, question = (client_of(None).get(link(name, at)).text for name in ("own_data", "erase_data"))
 
-    assert re.findall(r'/([\w.]+\d)/borrar/"', data) == [f"leader.{leader.pk}"]
+    assert re.findall(r'/([\w-]+\.\d+)/borrar/"', data) == [f"leader.{leader.pk}"]
     assert f"rights_request.{asked.pk}/corregir/" in data
     goes, stays = question.split("Esto se conserva")
     assert ("Líderes vecinales" in goes, "Solicitudes sobre datos personales" in stays) == (True, True)
