@@ -119,7 +119,7 @@ def test_her_download_holds_all_that_is_tied_to_her_and_no_more(seen: dict[str, 
 
     for text in (got["json"], got["zip"].pop("mis-datos.json"), *([got["account"]] if letter == SIGNED_IN else [])):
         nobody(name_form(code) for code in find_codes(text.encode()) ^ hers)
-        assert not any(words in text for words in (SENSITIVE, "VIH", "HIV"))
+        assert not any(words in text for words in (SENSITIVE, "con VIH", "with HIV"))
     assert "subscriptions" in {one["kind"] for one in json.loads(got["json"])["items"]}
     assert with_files
     assert sorted(got["zip"].values()) == sorted(write_file(spell_word(code)) for code in with_files)

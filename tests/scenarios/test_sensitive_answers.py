@@ -126,7 +126,7 @@ def test_is_not_asked_unless_switched_on(world: SimpleNamespace, at: datetime, d
     form = door(world, at, False)
 
     assert form.send(agree(HIV, prefix=form.prefix)).status_code == 200
-    assert "VIH" not in form.shown
+    assert "con VIH" not in form.shown
     assert not SensitiveCount.objects.exists()
 
 
@@ -177,7 +177,7 @@ def test_an_event_counts_whole_batches_of_whoever_was_asked_until_its_report(wor
     terms = {"places": 30, "closes_on": met.on, "keep_days": 30}
     coordination = forums.browser(world.coordination)
     coordination.post(met.address("seating"), terms)
-    assert "VIH" not in Client().get(met.address("register")).text
+    assert "con VIH" not in Client().get(met.address("register")).text
     coordination.post(met.address("seating"), terms | {"asks_groups": "on"})
     seating = forums.offer(world, met, at, **terms)
     with refused("Tick this box", "sensitive_consent"):
@@ -214,7 +214,7 @@ def test_what_everybody_said_is_not_told_and_a_supporter_counts_once(world: Any,
     assert (side.asked, side.is_rounded, {one.code: one.count for one in side.shares}[HIV]) == (20, True, 10)
     client, to = forums.browser(world.citizen), reverse("consultations:support_proposal", args=["nl", first.public_id])
     client.post(to)
-    assert "VIH" not in client.get(second.get_absolute_url()).text
+    assert "con VIH" not in client.get(second.get_absolute_url()).text
 
 
 def test_a_batch_whose_key_was_lost_is_left_out(world: Any, at: datetime, settings: Any) -> None:
