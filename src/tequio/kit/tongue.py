@@ -76,6 +76,10 @@ class Phrase(str):
         made.says, made.values = says, values
         return made
 
+    def __getnewargs_ex__(self) -> tuple[tuple[Says], dict[str, Value]]:
+        """Be copied from its template: the finished sentence may hold a percent sign."""
+        return (self.says,), dict(self.values)
+
     def __str__(self) -> str:
         """Stay what it is, also as the message of an error."""
         return self

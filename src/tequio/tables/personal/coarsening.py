@@ -47,6 +47,7 @@ def try_coarsenings(
     """Measure, in one pass, each way that differs from the others. Each different cell is made coarser only once.
 
     Every way leaves out the `row_keys`: whoever knows a folio finds its person, and folios tell the order of the days.
+    A way that leaves nobody alone comes first.
     """
     ways: dict[str, dict[str, Do]] = {}
     for code, usual in _WAYS.items():
@@ -73,7 +74,8 @@ def try_coarsenings(
         f"rows_ {' '.join(joins)}) GROUP BY GROUPING SETS ({', '.join(f'{code}_' for code in ways)}) "
         "HAVING count(*) = 1)"
     ).fetchall()[0]
-    return tuple(
+    tried = (
         Coarsening(code, tuple((column, str(do)) for column, do in ways[code].items()), n if len(keys[code]) > 1 else 0)
         for code, n in zip(ways, alone, strict=True)
     )
+    return tuple(sorted(tried, key=lambda one: one.alone > 0))

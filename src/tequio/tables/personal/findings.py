@@ -6,10 +6,11 @@ from collections.abc import Collection, Iterable
 from dataclasses import replace
 from typing import Any
 
-from tequio.kit.tongue import Says, ngettext
+from tequio.kit.tongue import Phrase, Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Example, Finding, error, note, warning
-from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE, Confidence, Suspicion
+from tequio.tables.personal.decisions import Do
+from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE, Coarsening, Confidence, Suspicion
 
 COARSER = "personal-coarser"
 _FOREIGN = ngettext(
@@ -91,16 +92,20 @@ _ONE_IS_ENOUGH = ngettext(
     "After your changes, the columns %(column)s still single out the people of %(n)s rows. Publish only counts, or "
     "leave out one of these, which is enough: %(enough)s.",
 )
-_COARSENINGS = {
-    "months": _(
-        "Exact ages in ranges of ten, births by year, other days by month, and no neighbourhood, exact place, folio or "
-        "row number (this changes %(changed)s). Rows that would still be like no other: %(n)s of %(total)s."
-    ),
-    "years": _(
-        "Exact ages in ranges of ten, every day by its year, and no place smaller than a state, folio or row number "
-        "(this changes %(changed)s). Rows that would still be like no other: %(n)s of %(total)s."
-    ),
+_CHANGES = {
+    Do.BANDS: _("In ranges of ten: %(columns)s."),
+    Do.MONTH: _("Only year and month: %(columns)s."),
+    Do.YEAR: _("Only the year: %(columns)s."),
+    Do.PREFIX: _("Only the first three digits: %(columns)s."),
+    Do.MUNICIPALITY: _("Only the municipality: %(columns)s."),
+    Do.STATE: _("Only the state: %(columns)s."),
+    Do.DROP: _("To be left out: %(columns)s."),
+    Do.KEEP: _("Unchanged: %(columns)s."),
 }
+_ENOUGH = _("%(changes)s Rows that would still be like no other: %(n)s of %(total)s.")
+_NOT_ENOUGH = _(
+    "This alone is not enough to publish. %(changes)s Rows that would still be like no other: %(n)s of %(total)s."
+)
 _ROW_KEY = _(
     "Column “%(column)s” looks like a folio or a row number. Whoever knows one finds the person, and their order gives "
     "back the order of the days. Leave it out too."
@@ -172,11 +177,23 @@ def list_coarsenings(one: Suspicion) -> list[Finding]:
     return [
         note(
             COARSER,
-            _COARSENINGS[way.code],
+            _NOT_ENOUGH if way.alone else _ENOUGH,
             count=way.alone,
             way=way.code,
             changed=", ".join(column for column, _do in way.changes),
+            changes=_tell_changes(way, one.together),
             total=one.filled,
         )
         for way in one.coarsenings
     ]
+
+
+def _tell_changes(way: Coarsening, together: Iterable[str]) -> Phrase:
+    """Say what becomes of each column, also of those that stay as they are."""
+    ways = dict.fromkeys(together, str(Do.KEEP)) | dict(way.changes)
+    said = {
+        str(do): Phrase(says, columns=", ".join(columns))
+        for do, says in _CHANGES.items()
+        if (columns := [column for column in ways if ways[column] == do])
+    }
+    return Phrase(" ".join(f"%({name})s" for name in said), **said)

@@ -4,13 +4,16 @@ from __future__ import annotations
 
 import random
 from collections.abc import Callable, Sequence
+from copy import deepcopy
 from datetime import date, timedelta
 from itertools import product
 from typing import Any
 
 import pytest
 
+from tequio.kit.tongue import spoken
 from tequio.tables import checked
+from tequio.tables.personal.findings import list_coarsenings
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.suspicion import COMBINATION, Suspicion
 from tequio.tables.personal.tests.made_up import table
@@ -176,7 +179,20 @@ def test_the_victims_are_told_with_their_figure_and_what_would_be_left() -> None
     (told,) = found.said("personal-combination")
     assert told.column == "edad, identidad_genero, lugar_hecho, modalidad, fecha_hecho"
     assert "40 of 40 rows are like no other" in told.say()
-    assert [(one.values["way"], one.count) for one in found.said("personal-coarser")] == [("months", 38), ("years", 0)]
+    assert [(one.values["way"], one.count) for one in found.said("personal-coarser")] == [("years", 0), ("months", 38)]
+    assert [one.say() for one in found.said("personal-coarser")] == [
+        "In ranges of ten: edad. Only the year: fecha_hecho. To be left out: lugar_hecho, numero. "
+        "Unchanged: identidad_genero, modalidad. Rows that would still be like no other: 0 of 40.",
+        "This alone is not enough to publish. In ranges of ten: edad. Only year and month: fecha_hecho. "
+        "To be left out: numero. Unchanged: identidad_genero, lugar_hecho, modalidad. "
+        "Rows that would still be like no other: 38 of 40.",
+    ]
+
+
+def test_an_offer_can_be_copied_whatever_its_columns_are_called() -> None:
+    offer = list_coarsenings(suspect("edad,sexo,colonia %,fecha", invent((AGE, SEX, NEAR, DAY)))[0])[0]
+
+    assert "Se quita: colonia %." in deepcopy(offer).say(spoken("es"))
 
 
 def test_no_other_reference_table_singles_anybody_out() -> None:
