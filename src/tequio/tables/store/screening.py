@@ -105,7 +105,7 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
     connection.execute("DROP TABLE treated")
     of_file = [one for one in held.table.findings if not list_columns(one, altered)]
     table = Loaded(connection, list(treated.columns), treated.rows, 2, [], of_file)
-    found = assess(table)
+    found = _restore_repeated(assess(table), held.found)
     known = {(one.column, one.kind) for one in first}
     again = [replace(one, rows=()) for one in found.suspicions if one.needs_decision]
     if is_coarser and not has_exact_age({one.trait for one in again}):  # `alone` has judged those columns
@@ -119,6 +119,13 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
     ]
     said = [*treated.findings(), *list_kept_keys(first, treated.columns if is_coarser else ())]
     return Screened(table, found, [*alone, *first, *fresh], left, True, said)
+
+
+def _restore_repeated(treated: Assessment, delivered: Assessment) -> Assessment:
+    """Count as repeated only the rows that came so: those that a treatment made alike are different people."""
+    came = [one for one in delivered.findings if one.code == "rows-repeated"]
+    findings = [told for one in treated.findings for told in (came if one.code == "rows-repeated" else [one])]
+    return replace(treated, findings=findings)
 
 
 def coarsen_table(held: Held, code: str) -> Screened:

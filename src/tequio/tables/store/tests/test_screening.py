@@ -68,3 +68,11 @@ def test_a_reason_counts_only_from_whoever_has_read_that_rows_are_still_alone(tm
     assert first.open
     assert screen(tmp_path, AGES, BANDS, before=first).open
     assert not screen(tmp_path, AGES, BANDS, *REASONS, before=first).open
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("more", "counts"), [("", []), ("21,Mujer,Zona A,Asma\n", [1])])
+def test_only_rows_that_came_alike_are_repeated(tmp_path: Path, more: str, counts: list[int]) -> None:
+    found = screen(tmp_path, AGES + more, BANDS, {"column": "colonia", "do": "drop"}).found
+
+    assert [one.count for one in found.findings if one.code == "rows-repeated"] == counts
