@@ -15,6 +15,7 @@ from tequio.catalogue.uploads import actions
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.vocab import Stage
 from tequio.tables.personal.tests.made_up import a_name, a_telephone
+from tequio.tables.tests.brought import reference_table
 from tests.browser import Visit, axe, overflow
 
 __all__ = ["world"]
@@ -48,7 +49,9 @@ def test_what_was_promised_of_a_coarser_table_is_what_is_left(world: Any) -> Non
     upload = check(world, PATIENTS)
     assert "60 de 60 filas son únicas" in read_page(world, upload)
 
-    promised = upload.report["coarsenings"][0]["text"]["en"].split(": ")[-1].split()[0]
+    assert [one["code"] for one in upload.report["coarsenings"]] == ["years", "months"]
+    assert "Esto no basta para publicar. En rangos de diez: a. Solo año y mes: d." in read_page(world, upload)
+    promised = upload.report["coarsenings"][1]["text"]["en"].split(": ")[-1].split()[0]
     upload = answer(world, upload, together="months")
     assert upload.stage == Stage.UNDECIDED
     assert f"de {promised} filas" in read_page(world, upload)
@@ -69,13 +72,14 @@ VISITS = "Folio,Grupo de edad,Sexo,Colonia,Atención,Diagnóstico\n" + "".join(
 def test_ranges_of_age_wait_for_a_decision_which_leaves_out_the_folio_and_shows_years_as_years(world: Any) -> None:
     upload = check(world, VISITS)
     assert upload.stage == Stage.UNDECIDED
-    assert "Colonia, Atención, Folio)" in read_page(world, upload)
+    assert "Solo el año: Atención. Se quita: Colonia, Folio." in read_page(world, upload)
 
     version = publish(world, answer(world, upload, together="years"))
 
     assert set(read_stored(version)["parquet"]) == {
         (ages, sex, 2024, "Asma") for ages in ("15 a 19", "20 a 24", "25 a 29") for sex in "HM"
     }
+    assert "rows-repeated" not in [one["code"] for one in version.quality["findings"]]
     assert [one.show(2024) for one in make_fields(version.columns.all()) if one.is_year] == ["2024"]
 
 
@@ -98,6 +102,45 @@ def test_one_reason_keeps_the_combination_and_nothing_else(world: Any) -> None:
     refused = post(world, upload, "columnas/", together="keep").context["deciding"]
     assert sorted(refused.errors) == ["because", "do4"]
     assert answer(world, upload, together="keep", because="Lo aprobó el comité.", do4="drop").stage == Stage.READY
+
+
+def read_verdict(world: Any, upload: Upload) -> tuple[str, str]:
+    told = world.client.get(upload.get_absolute_url()).context
+    return told["kind"], " ".join(told["personal"])
+
+
+def test_people_who_are_kept_are_warned_of_and_can_be_published(world: Any) -> None:
+    upload = answer(world, check(world, PATIENTS), together="keep", because="Lo aprobó el comité.")
+
+    page = read_page(world, upload)
+    assert (read_verdict(world, upload)[0], "está limpio" in page) == ("warning", False)
+    assert "columnas con datos personales: a, b, c, d." in page
+    assert "sin su nombre: 60 de 60." in page
+    assert (upload.is_clean, upload.report["findings"]) == (True, [])
+    assert publish(world, upload).quality["findings"] == []
+
+
+def test_the_warning_counts_the_rows_that_are_alone_after_the_changes(world: Any) -> None:
+    upload = answer(world, check(world, reference_table("victimas_sin_nombre.csv").read_bytes()), together="months")
+
+    upload = answer(world, upload, together="keep", because="Lo aprobó el comité.", do1="bands", do5="month")
+
+    assert "sin su nombre: 38 de 40." in read_verdict(world, upload)[1]
+
+
+@pytest.mark.parametrize(
+    "given", [{"together": "years", "do1": "keep", "because1": "Ley"}, {"together": "keep", "because": "Ley", "by": 1}]
+)
+def test_a_kept_column_that_singles_nobody_out_any_more_is_not_warned_of(world: Any, given: Any) -> None:
+    assert read_verdict(world, answer(world, check(world, PATIENTS), **given)) == ("success", "")
+
+
+def test_every_kind_of_kept_column_is_named_and_none_that_is_left_out(world: Any) -> None:
+    upload = check(world, write_payroll(CURP=make_curp, Celular=a_telephone))
+
+    upload = answer(world, upload, names_officials="on", do5="drop", do6="keep", because6="Es de la oficina.")
+
+    assert read_verdict(world, upload)[1].endswith(": Nombre(s), Primer apellido, Segundo apellido, Celular.")
 
 
 def test_the_names_of_officials_take_one_decision_which_the_next_file_takes_over(world: Any) -> None:

@@ -10,6 +10,7 @@ from django.utils.translation import ngettext
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.vocab import ADVICE, FAMILIES, Stage
 from tequio.catalogue.vocab import choose_sentence
+from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE
 
 
 def list_findings(upload: Upload) -> list[dict[str, Any]]:
@@ -30,12 +31,14 @@ def describe_report(upload: Upload) -> dict[str, Any]:
         one | {"text": choose_sentence(one["text"]), "question": FAMILIES[one["family"]]}
         for one in upload.report.get("scores", ())
     ]
-    kind, verdict = _tell_verdict(upload, len(losses), len(faults))
+    personal = _tell_personal(upload) if upload.stage == Stage.READY else []
+    kind, verdict = _tell_verdict(upload, len(losses), len(faults), is_personal=bool(personal))
     problem = upload.report.get("problem")
     return {
         "kind": kind,
         "verdict": verdict,
         "problem": choose_sentence(problem) if problem else "",
+        "personal": personal,
         "losses": losses,
         "faults": faults,
         "notes": [one for one in kept if one["severity"] == "note"],
@@ -43,7 +46,28 @@ def describe_report(upload: Upload) -> dict[str, Any]:
     }
 
 
-def _tell_verdict(upload: Upload, losses: int, faults: int) -> tuple[str, str]:
+def _tell_personal(upload: Upload) -> list[str]:
+    """Say which columns would be published with personal data because that was decided, and how many rows are alone."""
+    suspects = upload.report.get("suspects", ())
+    by = next((one["by"] for one in upload.decisions if "by" in one), ())
+    ways = {one.get("column"): one["do"] for one in upload.decisions}
+    altered = {one["column"] for one in suspects if one["is_decided"] and ways.get(one["column"], "keep") != "keep"}
+    is_coarser = any(COMBINATION in one["kinds"] and one["column"] in altered for one in suspects)
+    code = f"personal-{STILL_ALONE if is_coarser else COMBINATION}"
+    alone = {one["column"]: said["count"] for one in suspects for said in one["findings"] if said["code"] == code}
+    kept = {one["column"] for one in suspects if set(one["kinds"]) - {COMBINATION, STILL_ALONE}} - altered
+    shown = kept & set(by) if by else kept | set(alone)
+    if not shown:
+        return []
+    columns = ", ".join(one["column"] for one in suspects if one["column"] in shown)
+    told = [_("Because that was decided, these columns with personal data will be public: %(columns)s.")]
+    if alone and not by:
+        told.append(_("Unique rows, in which somebody can be recognised without a name: %(alone)s of %(rows)s."))
+    values = {"columns": columns, "alone": f"{max(alone.values(), default=0):,}", "rows": f"{upload.report['rows']:,}"}
+    return [one % values for one in told]
+
+
+def _tell_verdict(upload: Upload, losses: int, faults: int, *, is_personal: bool) -> tuple[str, str]:
     if upload.stage == Stage.REFUSED:
         return "error", _("This file could not be checked, so nothing was published.")
     if upload.stage == Stage.UNDECIDED:
@@ -65,6 +89,10 @@ def _tell_verdict(upload: Upload, losses: int, faults: int) -> tuple[str, str]:
             faults,
         )
         return "warning", says % {"n": faults}
+    if is_personal and upload.has_many_gone:
+        return "warning", _("The file holds personal data, and it lacks many rows of the published version.")
+    if is_personal:
+        return "warning", _("The file can be published, but it holds personal data.")
     if upload.has_many_gone:
         return "warning", _("The file is clean, but it lacks many rows of the published version.")
     return "success", _("The file is clean: there is nothing to correct.")
