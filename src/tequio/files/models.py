@@ -168,6 +168,11 @@ class Screening(models.Model):
         return self.cause == Cause.WAITING and not self.sharing
 
     @property
+    def is_blacked_out(self) -> bool:
+        """Whether its blacked-out copy is approved, and nothing else keeps that private."""
+        return self.sharing == Sharing.BLACK and not self.file.is_private and not self.file.is_unclean
+
+    @property
     def needs_answer(self) -> bool:
         """Whether it has scans or photos about which nobody has answered or decided."""
         return bool(self.scans) and self.shows_personal_data is None and not self.sharing

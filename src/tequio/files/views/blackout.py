@@ -37,7 +37,7 @@ def show_blackout(request: FileRequest, public_id: str) -> HttpResponse:
         with form.showing_refusals():
             for one in (*twins, file):
                 actions.publish_blackout(file=one, boxes=boxes, **form.arguments, actor=request.actor, at=now())
-            messages.success(request, _("You approved the blacked-out copy."))
+            messages.success(request, _tell_approval(file))
             return redirect(request.path)
     shown: dict[str, Any] = {
         "file": file,
@@ -98,6 +98,16 @@ def _find_pages(request: FileRequest, public_id: str, number: str = "1") -> tupl
     if not 0 < int(number) <= len(pages):
         raise Http404
     return file, pages
+
+
+def _tell_approval(file: File) -> str:
+    """Say whether everybody reads an approved copy now, which the room that shows it decides."""
+    if queries.is_public(File.objects.get(pk=file.pk)):
+        return _("You approved the blacked-out copy. Everybody can read it now.")
+    return _(
+        "You approved the blacked-out copy. It is not public, because what it belongs to does not show it to "
+        "everybody. If it is evidence, that must be accepted too."
+    )
 
 
 def _describe_pages(file: File, pages: list[str]) -> dict[str, list[Any]]:

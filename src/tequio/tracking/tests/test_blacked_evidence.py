@@ -121,6 +121,33 @@ def test_by_the_grid_with_no_tesseract_and_no_job_undoes_it(
     assert (tasks.files_to_read(has_tesseract=False).count(), tasks.files_to_read(has_tesseract=True).count()) == (0, 1)
 
 
+@pytest.mark.parametrize("is_accepted", [False, True])
+def test_the_approval_says_whether_the_copy_is_public(world: Any, is_accepted: bool) -> None:
+    piece = submit(world, "lista.pdf", LIST)
+    draw(world.client, piece, **OVER_RED)
+    if is_accepted:
+        review(world, piece, "no")
+
+    page = world.client.get(approve(world.client, piece).url).text
+
+    assert (is_public(piece), "Ya la puede leer cualquiera" in page) == (is_accepted, is_accepted)
+    assert ("también hay que aceptarla" in page) is not is_accepted
+
+
+def test_an_approved_copy_is_warned_of_no_more_until_a_box_changes(world: Any) -> None:
+    piece, address = submit(world, "lista.pdf", LIST), world.kind.thing.get_absolute_url()
+    Screening.objects.update(cause="pictured")
+    draw(world.client, piece, **OVER_RED)
+    approve(world.client, piece)
+
+    page = world.client.get(address).text
+    assert [page.count(one) for one in ("puede tener datos", "Versión pública:", "está aprobada")] == [0, 1, 1]
+    assert locate(piece, "sharing") in page
+
+    draw(world.client, piece, first_row=1, last_row=2, first_column=1)
+    assert "Este archivo puede tener datos personales" in world.client.get(address).text
+
+
 @pytest.mark.parametrize("world", ["milestone", "indicator"], indirect=True)
 @pytest.mark.parametrize(("cause", "answer", "is_told"), [("pictured", "no", 1), ("pictured", "yes", 0), ("", "no", 0)])
 def test_a_no_that_leaves_it_private_says_where_to_go_on(world: Any, cause: str, answer: str, is_told: int) -> None:
