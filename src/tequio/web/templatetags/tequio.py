@@ -22,7 +22,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import get_language, gettext_lazy, ngettext
 from django.utils.translation import gettext as _
 
-from tequio.kit import text
+from tequio.kit import figures, text
 from tequio.kit.bounds import Bounds
 from tequio.kit.days import keep_digits, spell_day, write_day, write_digits, write_moment, write_month, write_period
 from tequio.kit.language import find_language
@@ -30,7 +30,6 @@ from tequio.kit.link import slip
 from tequio.kit.month import Precision
 from tequio.kit.part import leads_on
 from tequio.kit.route import address_of
-from tequio.kit.share import whole_percent
 from tequio.web import loom as looms
 from tequio.web.cited import mark_links
 from tequio.web.clarity import Readability, is_prose
@@ -306,16 +305,14 @@ def thousands(value: float | Decimal | None) -> str:
 
 @register.filter
 def percent(value: Bounds | Fraction | int | str | None) -> str:
-    """Write a share (a Fraction, or “1/4”; rounded once, half up), its Bounds or a whole number as a percentage."""
-    if value is None:
-        return ""
-    if isinstance(value, Bounds):
-        if value.percent is not None:
-            return percent(value.percent)
-        return _("%(least)s to %(most)s") % {"least": value.percent_low, "most": percent(value.percent_high)}
-    if isinstance(value, str):
-        value = Fraction(value)
-    return f"{whole_percent(value) if isinstance(value, Fraction) else value}\N{NO-BREAK SPACE}%"
+    """Write a share (a Fraction, or “1/4”), its Bounds or a whole number as a percentage."""
+    return "" if value is None else figures.write_percent(Fraction(value) if isinstance(value, str) else value)
+
+
+@register.filter
+def amount(value: figures.Amount, whole: figures.Amount = None) -> str:
+    """Write a count, its Bounds or that it is unknown; with a whole, “10 of 32”."""
+    return figures.write_part(value, whole)
 
 
 @register.filter
