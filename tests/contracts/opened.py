@@ -28,14 +28,14 @@ class Shown(NamedTuple):
         return [str(one) for one in html.fromstring(self.text).xpath(f"/html/head/{path}")]
 
 
-def open_pages(world: SimpleNamespace, roles: Sequence[str]) -> list[Shown]:
-    """Open each page as the first of some roles that may."""
+def open_pages(world: SimpleNamespace, roles: Sequence[str], app: str = "") -> list[Shown]:
+    """Open each page, or each of one app, as the first of some roles that may."""
     clients = {role: Client() for role in roles}
     for role, client in clients.items():
         if key := session(user_of(world, role)):
             client.cookies[settings.SESSION_COOKIE_NAME] = key
     found = []
-    for row in ROWS:
+    for row in (one for one in ROWS if not app or one["name"].startswith(f"{app}:")):
         role = next((one for one in roles if row[one] == "200"), None)
         path, sent = asked(row, world)
         if row["method"] != "GET" or role is None or not path.endswith("/"):
