@@ -55,6 +55,10 @@ class PlanOut(Thing):
     version: str = Field(description="How finished its text is")
     forum: str = Field(description="Forum or coalition that made it")
     description: str = Field(description="In a few words")
+    reported_until: date | None = Field(
+        description="Of a past plan: the day as of which it is judged. What nobody reported on is not late then"
+    )
+    reported_source: str | None = Field(description="The documents that tell of it up to that day")
 
 
 class PlanWhole(PlanOut):
@@ -273,6 +277,8 @@ def _describe_plans(request: HttpRequest, rows: Sequence[ActionPlan]) -> list[Pl
             version=one.version,
             forum=one.forum,
             description=one.description,
+            reported_until=one.reported_until,
+            reported_source=one.reported_source if one.reported_until else None,
         )
         for one in rows
     ]

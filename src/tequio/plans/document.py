@@ -49,6 +49,8 @@ def plan_document(plan: ActionPlan) -> dict[str, Any]:
         # Said only where it is not the usual one, so that texts published before keep their hash.
         **({} if plan.movers == Movers.COORDINATION else {"movers": plan.movers}),
         **({"original": plan.original.original_id} if plan.original else {}),  # the SHA-256 of its PDF as received
+        **({"reported_until": json_value(plan.reported_until)} if plan.reported_until else {}),
+        **({"reported_source": plan.reported_source} if plan.reported_until else {}),
     }
 
 

@@ -185,7 +185,10 @@ def _asked_sections(template: str, version: int) -> frozenset[str]:
 
 
 PLAN = Text(
-    says=_same_names("jurisdiction", "name", "ordinal", "start", "end", "precision", "forum", "version", "description"),
+    says={
+        **_same_names("jurisdiction", "name", "ordinal", "start", "end", "precision", "forum", "version"),
+        **_same_names("description", "reported_until", "reported_source"),
+    },
     now="now",
 )
 COMMITMENT = Text(

@@ -80,6 +80,8 @@ def compare_figures(figures: Figures, promises: Promises, told: Compared) -> int
                 shown, is_ahead = value_text(value), bool(told.ahead)
                 one = Difference("figure", LIST, urn, f"all_{name}", allowed[0], shown, url=url, is_ahead=is_ahead)
                 told.differences.append(one)
+    for urn, until in promises.stopped.items():
+        told.differences.append(Difference("figure", "plans", urn, "reported_until", "", until, url=figures.late_url))
     for one in told.derived:
         if (allowed := promises.allow(one.thing, one.field)) and one.shown not in allowed:
             told.differences.append(replace(one, recorded=allowed[0], shown=value_text(one.shown)))

@@ -8,12 +8,15 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import UTC, date, datetime, timedelta
 from functools import cached_property
 from typing import Any
+from uuid import UUID
 
+from tequio.kit.ids import made_at
 from tequio.kit.month import Precision, last_day
+from tequio.kit.when import When
 from tequio.replay.fold import Fold, Thing
 
 LIST = "commitments"
@@ -51,6 +54,8 @@ class Promise:
     steps: Mapping[str, _Words]
     shares: Sequence[_Words] = ()
     place: str = ""
+    # Its plan is a past one: it is judged as of this day, and only by the steps that somebody reported on.
+    until: date | None = None
 
     @cached_property
     def is_kept(self) -> bool:
@@ -67,8 +72,16 @@ class Promise:
         """The last day on which it is in time; none where no day can make it late."""
         if not self.steps or self._is_done(_ENDED):
             return None
-        ends = [_read_day(one.get("ends_on")) for one in self.steps.values() if one["status"] not in _ENDED]
-        return min(filter(None, ends), default=None if self._is_given_up else self.promised_on)
+        owed = [one for one in self.steps.values() if one["status"] not in _ENDED]
+        ends = [_read_day(one.get("ends_on")) for one in owed if not self.until or _is_reported(one)]
+        found = min(filter(None, ends), default=None if self._is_given_up or not ends else self.promised_on)
+        return None if found and self.until and found >= self.until else found
+
+    @property
+    def last_day(self) -> date:
+        """The latest of all its dates, as agreed first or as moved."""
+        ends = [_read_day(one.get("ends_on")) for one in self.steps.values()]
+        return max(filter(None, [self.promised_on, *ends]), default=date.min)
 
     def is_late(self, at: datetime) -> tuple[bool, bool]:
         """Tell whether it is late where the day begins last, and where it begins first."""
@@ -85,7 +98,7 @@ class Promise:
 
     def _is_unreported(self, day: date, step: str, *, if_unsaid: bool) -> bool:
         due_on = _read_day(self.steps[step].get("ends_on")) if step else self.due_on
-        if due_on is None or day <= due_on:
+        if due_on is None or day <= due_on or self.until:
             return False
         owed = [self.steps[step]] if step else [one for one in self.steps.values() if one["status"] not in _ENDED]
         missed = [one for one in owed if (_read_day(one.get("ends_on")) or day) < day]
@@ -93,7 +106,7 @@ class Promise:
 
     def count_days_late(self, at: datetime) -> int:
         """Return for how many days it has been late everywhere on earth."""
-        return max(0, (_day_in(_ZONES[0], at) - self.due_on).days) if self.due_on else 0
+        return max(0, ((self.until or _day_in(_ZONES[0], at)) - self.due_on).days) if self.due_on else 0
 
     def list_outcomes(self, at: datetime) -> list[str]:
         """Return what a page may answer of it, as `coarsen` says it: one thing, but around a midnight."""
@@ -142,6 +155,8 @@ class Promises:
         self.fold, self.now = fold, now
         self.known: dict[str, Promise] = {}
         self.unknown: set[str] = set()
+        # By their urns, the plans that have a last day of information though a date of theirs came due on the site.
+        self.stopped: dict[str, str] = {}
         self._commitment_of: dict[str, str] = {}
         steps: dict[str, dict[str, _Words]] = defaultdict(dict)
         for one in fold.list_things("milestones"):
@@ -183,14 +198,33 @@ class Promises:
         words, shares = self._read_words(thing), self.fold.plain_word(thing.key, "shares")
         try:
             promise = Promise(read_end(words), steps, shares.value if shares else (), words["jurisdiction"])
+            promise = self._cap_promise(promise, thing.under)
             promise.check(self.now())
         except (LookupError, TypeError, ValueError, OverflowError):  # whoever signs a log may write anything into it
             self.unknown.add(thing.key)
             return
-        if thing.learned == thing.cited:
+        is_unsaid = any(one["status"] == "not-started" and "is_confirmed" not in one for one in steps.values())
+        if thing.learned == thing.cited and not (promise.until and is_unsaid):
             self.known[thing.key] = promise
         else:
             self.unknown.add(thing.key)
+
+    def _cap_promise(self, promise: Promise, plan: str) -> Promise:
+        """Give a commitment its plan's last day of information, if all dates had passed when the log got the plan."""
+        words = {one.field: one.value for one in self.fold.words("plans", plan)}
+        until = _read_day(words.get("reported_until"))
+        if until is None or self.fold.is_sequel:
+            return replace(promise, until=until)
+        ended_on = When(date.fromisoformat(words["end"]), words["precision"]).last
+        if max(ended_on, promise.last_day) < self._find_arrival(plan):
+            return replace(promise, until=until)
+        self.stopped[plan] = str(until)
+        return promise
+
+    def _find_arrival(self, plan: str) -> date:
+        """Return the day on which a plan's first publication was written, which the id of its entry tells."""
+        first = self.fold.plain_word(plan, "first_entry")
+        return _day_in(_ZONES[1], made_at(UUID(first.value))) if first else date.min
 
     def _read_words(self, thing: Thing) -> _Words:
         return {one.field: one.value for one in self.fold.words(thing.place, thing.key) if one.field in _NEEDED}
@@ -205,6 +239,10 @@ def read_end(words: _Words) -> date | None:
 def coarsen(field: str, value: str) -> str:
     """Return what a page says as `allow` would: the ways of being neither done nor late are one."""
     return _COARSE.get(value, _OPEN) if field == "outcome" else value
+
+
+def _is_reported(step: _Words) -> bool:
+    return step["status"] != "not-started" or bool(step.get("is_confirmed"))
 
 
 def _complies(share: _Words, done: Iterable[str]) -> bool:

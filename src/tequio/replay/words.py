@@ -200,6 +200,8 @@ _FIELDS = {
     "milestones": _("milestones"),
     "missed_on": _("date that it missed"),
     "name": _("name"),
+    "reported_source": _("source of its information"),
+    "reported_until": _("last day of information"),
     "note": _("note"),
     "number": _("number"),
     "objective": _("objective"),

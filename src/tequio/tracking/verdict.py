@@ -19,7 +19,7 @@ from tequio.kit.days import spell_day
 from tequio.kit.month import Precision
 from tequio.kit.when import When, when
 from tequio.plans.queries import Caveat, read_caveat
-from tequio.tracking.vocab import LATE_UNREPORTED, Outcome, Status
+from tequio.tracking.vocab import LATE_UNREPORTED, UNREPORTED, Outcome, Status
 
 HEADLINES = {
     Outcome.FAILED: gettext_lazy("It was not completed."),
@@ -115,6 +115,8 @@ class Step:
     first_end: When | None = None
     finished_on: date | None = None
     accepted_on: date | None = None
+    # Nobody reported on it, and its plan is a past one that has a last day of information: it is never late.
+    is_unknown: bool = False
 
     @property
     def is_finished(self) -> bool:
@@ -127,7 +129,7 @@ class Step:
 
     def days_late(self, on: date) -> int:
         """Count the days since its last one, while it is not finished."""
-        return count_days_late(self.end.last if self.end else None, self.status, on)
+        return count_days_late(self.end.last if self.end and not self.is_unknown else None, self.status, on)
 
     def is_late_unreported(self, on: date) -> bool:
         """Tell whether its last day has passed without a report."""
@@ -135,7 +137,7 @@ class Step:
 
     def is_postponed(self, on: date) -> bool:
         """Tell whether it is unfinished past the day that was agreed first."""
-        return self.first_end is not None and self.first_end.last < on and not self.is_finished
+        return self.first_end is not None and self.first_end.last < on and not (self.is_finished or self.is_unknown)
 
 
 @dataclass(frozen=True)
@@ -241,6 +243,8 @@ class Case:
         """The answer in a word or two, for lists."""
         if self.code == Outcome.CLAIMED:
             return _("Reported, not verified")
+        if self.is_unknown:
+            return str(UNREPORTED)
         if self.is_late_unreported and not self._is_past:
             return _("A milestone is past its date with no report")
         return str(LATE_UNREPORTED if self.is_late_unreported else self.code.label)
@@ -255,6 +259,11 @@ class Case:
         return "unreported" if self.is_late_unreported else self.dye
 
     @property
+    def is_unknown(self) -> bool:
+        """Of a past plan: no report tells of any step that it still owed."""
+        return self.code == Outcome.SILENT and any(one.is_unknown for one in self.parts)
+
+    @property
     def is_kept(self) -> bool:
         return self.code in (Outcome.KEPT, Outcome.KEPT_LATE)
 
@@ -265,6 +274,8 @@ class Case:
 
     @property
     def headline(self) -> str:
+        if self.is_unknown:
+            return _("No report says whether it was completed.")
         if not self.is_late_unreported:
             return str(HEADLINES[self.code])
         if self.unreported in (0, self.steps) or (self._is_past and not self._is_reported):
@@ -278,6 +289,8 @@ class Case:
         return f"{said[:1].upper()}{said[1:]}."
 
     def _judge_unfinished(self) -> Outcome:
+        if all(one.is_finished or one.is_unknown for one in self.parts):
+            return Outcome.SILENT
         is_postponed = any(one.is_postponed(self.on) for one in self.parts)
         if self._is_past and (self.late or not is_postponed):
             return Outcome.OVERDUE
@@ -318,7 +331,8 @@ class Case:
         moved = _find_latest(*(one.end for one in self.parts if not one.is_finished))
         if moved and moved.last > due.last and moved.last >= self.on:
             return _("it was due %(when)s, and is now due %(then)s") % (said | {"then": say_when(moved)})
-        return (_("it was due %(when)s") if self._is_past else _("it is due %(when)s")) % said
+        is_over = self._is_past or any(one.is_unknown for one in self.parts)
+        return (_("it was due %(when)s") if is_over else _("it is due %(when)s")) % said
 
     def _say_how_far(self) -> str:
         counts = {"n": self.kept, "all": self.steps}

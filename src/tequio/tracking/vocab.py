@@ -177,6 +177,7 @@ class Left(models.TextChoices):
     FINISHED = "finished", _("Finished before the succession")
     LATE = "late", _("Already overdue at the succession")
     OPEN = "open", _("Still in time at the succession")
+    PAST = "past", _("Part of a past plan")
 
 
 # The column that files add for it, of a step or a commitment.

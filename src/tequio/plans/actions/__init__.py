@@ -25,7 +25,7 @@ from tequio.plans.actions.originals import attach_original, detach_original
 from tequio.plans.actions.parties import link_parties, update_party_names
 from tequio.plans.actions.passing import pass_on_commitment
 from tequio.plans.actions.plain import save_plain_commitment
-from tequio.plans.actions.plans import change_plan, open_plan, publish_plan, withdraw_plan
+from tequio.plans.actions.plans import change_plan, close_reporting, open_plan, publish_plan, withdraw_plan
 from tequio.plans.actions.reference import change_form_rules, load_reference
 from tequio.plans.actions.reviews import (
     change_review_rules,

@@ -18,6 +18,7 @@ from tequio.plans import document, events, words
 from tequio.plans.actions._directory import list_named
 from tequio.plans.actions._single_step import sync_single_steps
 from tequio.plans.models import ActionPlan, Commitment, Publication
+from tequio.plans.queries.arrival import is_past_plan
 from tequio.plans.vocab import PublicationKind, State
 from tequio.record import queries as log
 from tequio.record.actions import audit, record
@@ -41,6 +42,8 @@ def publish_text(thing: ActionPlan | Commitment, kind: str, *, reason: str, acto
     Whom a public text names is in the public directory from then on.
     """
     _list_whom_it_names(thing, kind, actor, at)
+    if kind != PublicationKind.WITHDRAWN:
+        refuse_stopped_clock(thing if isinstance(thing, ActionPlan) else thing.plan, at)
     text, sha256 = _write_text(thing)
     last = _last_publication(thing)
     return Publication.objects.create(
@@ -54,6 +57,18 @@ def publish_text(thing: ActionPlan | Commitment, kind: str, *, reason: str, acto
         office=actor.handle,
         at=at,
     )
+
+
+def refuse_stopped_clock(plan: ActionPlan, at: datetime) -> None:
+    """Refuse that a plan is judged as of a past day while it has a date that came due on this site."""
+    if plan.reported_until and not is_past_plan(plan, at=at):
+        raise Refused(
+            None,
+            _(
+                "Only a plan whose dates had all passed when it was first published here can have a last day of "
+                "information. Check the dates, or leave that day empty."
+            ),
+        )
 
 
 def _list_whom_it_names(thing: ActionPlan | Commitment, kind: str, actor: Actor, at: datetime) -> None:

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
 
 from django.db import transaction
@@ -17,7 +17,7 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.people.models import Jurisdiction
 from tequio.plans import document, events, policies
-from tequio.plans.actions._publication import publish_text
+from tequio.plans.actions._publication import publish_text, refuse_stopped_clock
 from tequio.plans.actions._reviewing import close_reviews
 from tequio.plans.models import ActionPlan
 from tequio.plans.vocab import Movers, PublicationKind, State, Version
@@ -142,6 +142,37 @@ def withdraw_plan(*, plan: ActionPlan, reason: str, actor: Actor, at: datetime) 
         actor=actor,
         at=at,
     )
+    return plan
+
+
+@transaction.atomic
+def close_reporting(*, plan: ActionPlan, on: date | None, source: str, actor: Actor, at: datetime) -> ActionPlan:
+    """Say up to which day a past plan has information, and by which documents; without a day, take that back.
+
+    Raises Refused unless all its dates had passed when it came to this site (`queries.is_past_plan`), for a day before
+    its start or after today, and without a source.
+    """
+    plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk, of=())
+    require(policies.can_manage_plans(actor, plan.jurisdiction))
+    source, before = words.tidy(source), document.plan_document(plan)
+    if on and not plan.start <= on <= plan.jurisdiction.day_of(at):
+        raise Refused("on", _("Choose a day between the start of the plan and today."))
+    if not source:
+        raise Refused("source", _("Name the documents, or say why the day is taken off."))
+    plan.reported_until, plan.reported_source = on, source if on else ""
+    after = document.plan_document(plan)
+    if after == before:
+        return plan
+    refuse_stopped_clock(plan, at)
+    plan.revision += 1
+    plan.save()
+    named: dict[str, Any] = {"tenant": plan.jurisdiction.urn, "subject": plan.urn}
+    if plan.state == State.PUBLISHED:
+        made = publish_text(plan, PublicationKind.CORRECTED, reason=source, actor=actor, at=at)
+        closed = events.ReportingClosed(**named, number=made.number, text=made.sha256, why=hash_text(source), on=on)
+        record(closed, actor=actor, at=at)
+    else:
+        audit(events.PlanDrafted(**named, before=before, after=after), actor=actor, at=at)
     return plan
 
 

@@ -19,6 +19,7 @@ from tequio.plans.events.commitments import (
     PlanPublished,
     PlanWithdrawn,
     ReferenceLoaded,
+    ReportingClosed,
     ReviewExtended,
     ReviewOpened,
     ReviewRulesChanged,

@@ -8,7 +8,7 @@ from typing import Any
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import NOWHERE, SUBJECT, UNCHANGED, UNSAID, Body, Plus, Shown, Sources, actor, at, tenant
+from tequio.kit.shown import NOWHERE, SUBJECT, UNCHANGED, UNSAID, Body, First, Plus, Shown, Sources, actor, at, tenant
 from tequio.kit.topic import Topic
 from tequio.plans import words
 
@@ -30,6 +30,8 @@ def _show_version(**cites: str) -> Shown:
 
 
 _REVIEWED = Shown(NOWHERE, is_listed=False, under="")
+# The id of a plan's first entry tells when it came to the site (replay/promises.py).
+_ARRIVED = Shown(NOWHERE, is_listed=False, under="", says={"first_entry": lambda body: First(body["id"])})
 _MOVED_DAYS: Sources = {name: name for name in ("was_begins_on", "was_ends_on", "begins_on", "ends_on")}
 _REVIEW: Sources = {"thing": SUBJECT, "number": "number"}
 
@@ -40,7 +42,7 @@ class PlanPublished(Fact):
     name = "plans.plan-published"
     topic = Topic.PROMISES
     sentence = _("%(actor)s published the plan (version %(number)s).")
-    shown = (Shown("plans", is_listed=True, under="", text=words.PLAN), _REVIEWED, _show_version())
+    shown = (Shown("plans", is_listed=True, under="", text=words.PLAN), _ARRIVED, _show_version())
 
     number: int
     text: str
@@ -58,6 +60,20 @@ class PlanCorrected(Fact):
     number: int
     text: str
     why: str
+
+
+class ReportingClosed(Fact):
+    """A past plan is judged as of the day `on`; without one, as of each day again. Its text names the source."""
+
+    name = "plans.reporting-closed"
+    topic = Topic.PROMISES
+    sentence = _("%(actor)s changed the day up to which the plan has information (version %(number)s).")
+    shown = PlanCorrected.shown
+
+    number: int
+    text: str
+    why: str
+    on: date | None
 
 
 class PlanWithdrawn(Fact):

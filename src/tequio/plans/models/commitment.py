@@ -52,6 +52,9 @@ class ActionPlan(models.Model):
     )
     # The PDF in which its government published it.
     original = models.ForeignKey(File, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
+    # Of a plan that had ended when it came here: the last day that its documents tell of, and which these are.
+    reported_until = models.DateField(null=True, blank=True)
+    reported_source = models.TextField(blank=True, db_default="")
     state = models.CharField(max_length=10, choices=State.choices, default=State.DRAFT)
     revision = models.PositiveIntegerField(default=0)
 
@@ -81,6 +84,10 @@ class ActionPlan(models.Model):
     def ends_on(self) -> date:
         """The last day that belongs to it."""
         return When(self.end, self.precision).last
+
+    def cap_day(self, day: date) -> date:
+        """Return the day as of which it is judged on a day: none after the last that it has information of."""
+        return min(day, self.reported_until or day)
 
     @property
     def is_published(self) -> bool:

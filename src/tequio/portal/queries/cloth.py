@@ -178,7 +178,7 @@ def judge_commitments(keys: Collection[int], *, at: datetime) -> dict[int, Strip
 @prepared
 def _select_commitments(keys: list[int]) -> QuerySet[Commitment]:
     found = Commitment.objects.filter(pk__in=keys).select_related("plan__jurisdiction").order_by()
-    return found.only(*_OWN, *(f"plan__jurisdiction__{name}" for name in _OF_PLACE))
+    return found.only(*_OWN, "plan__reported_until", *(f"plan__jurisdiction__{name}" for name in _OF_PLACE))
 
 
 @prepared

@@ -20,6 +20,7 @@ def evaluation_duties(officer: Officer, at: datetime) -> Sequence[Duty]:
     """Say which evaluations wait for the scores of an office, and which are over and wait for their report."""
     today = officer.office.institution.jurisdiction.day_of(at)
     here = Evaluation.objects.filter(commitment__plan__jurisdiction=officer.jurisdiction_id)
+    here = here.filter(commitment__plan__reported_until=None)
     found = here.filter(state=EvaluationState.OPEN).select_related("commitment__plan__jurisdiction")
     owed: list[Duty] = []
     waiting = found.exclude(ends_on__gte=today, evaluators__institution=officer.institution_id)

@@ -84,7 +84,7 @@ def course_of(plan: ActionPlan, *, at: datetime) -> Course:
 
 def trace_course(plan: ActionPlan, verdicts: Iterable[Verdict], *, at: datetime) -> Course:
     """Tell when each step of some commitments is due, was finished and was verified; no query."""
-    today = plan.jurisdiction.day_of(at)
+    today = plan.cap_day(plan.jurisdiction.day_of(at))
     steps = [step for one in verdicts for step in one.parts]
     ended = [(step, min(today, step.finished_on or today)) for step in steps if step.is_finished]
     curve = Curve(

@@ -60,7 +60,9 @@ def _list_gap_duties(actor: Officer, at: datetime) -> list[Duty]:
     if actor.role != COORDINATION:
         return []
     place = actor.office.institution.jurisdiction
-    gaps = find_gaps(place, Commitment.objects.filter(public(), plan__jurisdiction=place), at)
+    gaps = find_gaps(
+        place, Commitment.objects.filter(public(), plan__jurisdiction=place, plan__reported_until=None), at
+    )
     return [_gap_duty(one) for one in gaps]
 
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
-from datetime import datetime
+from datetime import date, datetime
 from functools import cached_property
 
 from django.db.models import QuerySet
@@ -17,7 +17,7 @@ from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.vocab import State
 from tequio.tracking import progress
 from tequio.tracking.queries.figures import Measured, figures_of
-from tequio.tracking.queries.verdicts import Verdict, format_amended, verdicts_of
+from tequio.tracking.queries.verdicts import Verdict, format_amended, verdicts_of, write_until
 from tequio.tracking.verdict import format_late_steps, format_unreported_commitments
 from tequio.tracking.vocab import Outcome
 
@@ -39,6 +39,8 @@ class Score:
     steps: int = 0
     claimed_steps: int = 0
     amended: int = 0  # those whose headline has a caveat
+    unknown: int = 0  # of a past plan, of which no report says whether they were kept
+    until: date | None = None  # the last day of information, if all are of past plans
 
     @property
     def dye(self) -> str:
@@ -70,7 +72,13 @@ class Score:
                 "%(n)s of its %(all)s commitments are reported as finished, not verified yet.",
                 self.claimed,
             )
-        elif self.unreported:
+        elif self.unknown == self.count:
+            said = ngettext(
+                "No report says whether its only commitment was completed.",
+                "No report says whether its %(all)s commitments were completed.",
+                self.count,
+            )
+        elif self.unreported or self.unknown:
             said = ngettext(
                 "Its only commitment does not count as completed.",
                 "None of its %(all)s commitments counts as completed.",
@@ -87,6 +95,8 @@ class Score:
         """How many are late, and how many passed their date unreported; nothing once all are finished."""
         late = self.late - self.unreported
         if self.count in (self.kept, self.claimed):
+            return ""
+        if not self.late and self.unknown:
             return ""
         if not self.late:
             return _("It is not overdue.") if self.count == 1 else _("None is overdue.")
@@ -115,7 +125,10 @@ class Score:
                 self.claimed,
             )
             found.append(said % {"n": f"{self.claimed:,}"})
-        if self.unreported and (rest := self.count - self.kept - self.claimed - self.late):
+        if 0 < self.unknown < self.count:
+            said = ngettext("%(n)s has no report.", "%(n)s have no report.", self.unknown)
+            found.append(said % {"n": f"{self.unknown:,}"})
+        if self.unreported and (rest := self.count - self.kept - self.claimed - self.late - self.unknown):
             said = ngettext("The other one is not overdue.", "The other %(n)s are not overdue.", rest)
             found.append(said % {"n": f"{rest:,}"})
         if self.claimed_steps and not self.kept and self.claimed < self.count < self.steps:
@@ -127,7 +140,7 @@ class Score:
             found.append(said % {"n": f"{self.claimed_steps:,}", "all": f"{self.steps:,}"})
         if self.amended:
             found.append(format_amended(self.amended))
-        return " ".join(found)
+        return " ".join([*found, write_until(self.until)]).strip()
 
     @property
     def sentence(self) -> str:
@@ -193,7 +206,10 @@ def sort_by_delay(verdicts: Iterable[Verdict]) -> list[Verdict]:
 
 def score_verdicts(verdicts: Sequence[Verdict]) -> Score:
     """Count how some commitments stand."""
+    days = {one.until for one in verdicts}
     return Score(
+        unknown=sum(one.is_unknown for one in verdicts),
+        until=days.pop() if len(days) == 1 else None,
         count=len(verdicts),
         kept=sum(one.is_kept for one in verdicts),
         late=sum(one.delay > 0 for one in verdicts),

@@ -13,6 +13,8 @@ from dataclasses import dataclass, field
 from datetime import date
 from fractions import Fraction
 
+from django.db.models import F
+
 from tequio.kit import urn
 from tequio.people.models import Institution
 from tequio.plans.models import Commitment, Inheritance, Party, Share
@@ -35,6 +37,7 @@ class Turn:
     finished_on: date | None
     reported: Fraction
     verified: Fraction
+    reported_until: date | None = None  # of its plan
 
     @property
     def former(self) -> Institution:
@@ -49,6 +52,8 @@ class Turn:
         """How the former left it. A claim that is sent back later was not finished."""
         if self.finished_on and self.finished_on < self.inheritance.since:
             return Left.FINISHED
+        if self.reported_until and (self.reported_until < self.inheritance.since or not self.status):
+            return Left.PAST
         return Left.LATE if self.ends_on and self.ends_on < self.inheritance.since else Left.OPEN
 
     @property
@@ -102,7 +107,8 @@ def find_credited(responsible: Sequence[Party | Share], turns: Sequence[Turn]) -
 def find_inheritances(commitments: Iterable[Commitment]) -> list[Inheritance]:
     """Return what changed hands in some commitments, the oldest first; one query, and none where nothing did."""
     keys = {one.pk for one in commitments if one.is_inherited}
-    return list(Inheritance.objects.filter(commitment__in=keys).select_related(*_BODIES)) if keys else []
+    found = Inheritance.objects.annotate(reported_until=F("commitment__plan__reported_until"))
+    return list(found.filter(commitment__in=keys).select_related(*_BODIES)) if keys else []
 
 
 def find_turns(inheritances: Sequence[Inheritance]) -> dict[str, list[Turn]]:
@@ -117,10 +123,11 @@ def find_turns(inheritances: Sequence[Inheritance]) -> dict[str, list[Turn]]:
     }
     found = defaultdict(list)
     for one in inheritances:
+        until = getattr(one, "reported_until", None)
         for step in one.steps:
             key, end = urn.parse(step["milestone"]).id, step["ends_on"] and date.fromisoformat(step["ends_on"])
             parts = Fraction(step["reported"]), Fraction(step["verified"])
-            found[key].append(Turn(one, end, step["status"], step["is_shared"], days.get(key), *parts))
+            found[key].append(Turn(one, end, step["status"], step["is_shared"], days.get(key), *parts, until))
     return dict(found)
 
 

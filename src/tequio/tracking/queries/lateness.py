@@ -16,7 +16,6 @@ from tequio.kit.days import write_day
 from tequio.plans.models import Milestone
 from tequio.tracking.models import Standing
 from tequio.tracking.verdict import count_days_late, is_late_unreported
-from tequio.tracking.vocab import Status
 
 
 def count_days(last_day: date | None, standing: Standing | None, *, on: date) -> int | None:
@@ -33,7 +32,7 @@ def is_late(milestone: Milestone, standing: Standing | None, *, on: date) -> boo
 
     Late is no status. One reported as finished is not late while its claim is under review.
     """
-    return count_days_late(milestone.ends_on, standing.status if standing else Status.NOT_STARTED, on) > 0
+    return DatedRow(milestone, standing or Standing(), on).days_late > 0
 
 
 @dataclass(frozen=True)
@@ -43,6 +42,16 @@ class DatedRow:
     milestone: Milestone
     standing: Standing
     on: date
+
+    @property
+    def judged_on(self) -> date:
+        """The day as of which it is judged: `on`, or the last that its plan has information of."""
+        return self.milestone.commitment.plan.cap_day(self.on)
+
+    @property
+    def is_unknown(self) -> bool:
+        """Nobody reported on it, and its plan has a last day of information: it is never late."""
+        return not self.standing.is_confirmed and self.milestone.commitment.plan.reported_until is not None
 
     @property
     def ends_on(self) -> date | None:
@@ -88,7 +97,7 @@ class DatedRow:
 
     @property
     def is_late(self) -> bool:
-        return not self.milestone.is_dropped and is_late(self.milestone, self.standing, on=self.on)
+        return not self.milestone.is_dropped and self.days_late > 0
 
     @property
     def is_late_unreported(self) -> bool:
@@ -105,12 +114,14 @@ class DatedRow:
 
     @property
     def days_late(self) -> int:
-        return count_days_late(self.ends_on, self.standing.status, self.on)
+        return 0 if self.is_unknown else count_days_late(self.ends_on, self.standing.status, self.judged_on)
 
     @property
     def days_from_agreed(self) -> int | None:
         """How many days after the date agreed first it was finished, or waits; below zero, before it."""
-        return None if self.is_undated else count_days(self.first_ends_on, self.standing, on=self.on)
+        if self.is_undated or self.is_unknown:
+            return None
+        return count_days(self.first_ends_on, self.standing, on=self.judged_on)
 
     @property
     def is_told_later(self) -> bool:

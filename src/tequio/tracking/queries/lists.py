@@ -5,8 +5,8 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import Exists, OuterRef, Q, QuerySet
-from django.db.models.functions import Coalesce
+from django.db.models import Exists, F, OuterRef, Q, QuerySet
+from django.db.models.functions import Coalesce, TruncMonth
 
 from tequio.kit.month import Precision
 from tequio.people.models import Jurisdiction
@@ -18,6 +18,9 @@ from tequio.tracking.vocab import Status
 # An activity without dates has its key action's. The databases sort empty dates apart, so the order says where.
 _IS_REPORTED = Coalesce("standing__is_confirmed", False)
 _LAST_DAY = Coalesce("end", "key_action__end")
+# A past plan is judged as of its last day of information, and only by what somebody reported on.
+_UNTIL = F("commitment__plan__reported_until")
+_IS_FOLLOWED, _IS_KNOWN = Q(commitment__plan__reported_until=None), Q(standing__is_confirmed=True)
 
 
 def is_public(commitment: Commitment) -> bool:
@@ -46,7 +49,8 @@ def late_milestones(*, at: datetime, jurisdiction: Jurisdiction | None = None) -
     late = Q(pk__in=[])
     for place in places:
         late |= Q(commitment__plan__jurisdiction__time_zone=place.time_zone) & _past_deadline(place.day_of(at))
-    found = public_milestones(jurisdiction=jurisdiction).filter(late).exclude(standing__status=Status.FINISHED)
+    found = public_milestones(jurisdiction=jurisdiction).exclude(standing__status=Status.FINISHED)
+    found = found.filter(late, _IS_FOLLOWED | _IS_KNOWN & _past_deadline(_UNTIL))
     return found.order_by(_LAST_DAY.desc(nulls_last=True), _IS_REPORTED, "pk")
 
 
@@ -54,8 +58,8 @@ def overdue_milestones(*, at: datetime, jurisdiction: Jurisdiction) -> QuerySet[
     """Return the public milestones past the day that was agreed first, whatever moved since, and not finished."""
     today = jurisdiction.day_of(at)
     found = public_milestones(jurisdiction=jurisdiction).exclude(standing__status=Status.FINISHED)
-    overdue = Q(original_ends_on__lt=today) | Q(original_ends_on__isnull=True) & _past_deadline(today)
-    return found.filter(overdue).order_by(_LAST_DAY.desc(nulls_last=True), _IS_REPORTED, "pk")
+    found = found.filter(_past_first_day(today), _IS_FOLLOWED | _IS_KNOWN & _past_first_day(_UNTIL))
+    return found.order_by(_LAST_DAY.desc(nulls_last=True), _IS_REPORTED, "pk")
 
 
 def milestones_without_evidence(*, jurisdiction: Jurisdiction | None = None) -> QuerySet[Milestone]:
@@ -77,13 +81,18 @@ def recent_changes(*, jurisdiction: Jurisdiction | None = None) -> QuerySet[Stat
     return found.select_related(*related).order_by("-at", "-pk")
 
 
-def _past_deadline(today: date) -> Q:
+def _past_first_day(today: date | F) -> Q:
+    return Q(original_ends_on__lt=today) | Q(original_ends_on__isnull=True) & _past_deadline(today)
+
+
+def _past_deadline(today: date | F) -> Q:
     """Say in SQL what Milestone.ends_on says of one: a month deadline runs to the last day of its month."""
     return _past_end("", today) | Q(end__isnull=True) & _past_end("key_action__", today)
 
 
-def _past_end(prefix: str, today: date) -> Q:
-    month = Q(**{f"{prefix}precision": Precision.MONTH, f"{prefix}end__lt": today.replace(day=1)})
+def _past_end(prefix: str, today: date | F) -> Q:
+    first = today.replace(day=1) if isinstance(today, date) else TruncMonth(today)
+    month = Q(**{f"{prefix}precision": Precision.MONTH, f"{prefix}end__lt": first})
     other = ~Q(**{f"{prefix}precision": Precision.MONTH}) & Q(**{f"{prefix}end__lt": today})
     return month | other
 

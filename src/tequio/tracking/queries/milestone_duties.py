@@ -68,8 +68,8 @@ def _read_own(actor: Officer, at: datetime) -> tuple[list[int], list[Owed]]:
     precision = Case(When(end=None, then="key_action__precision"), default="precision")
     rows = list(own.values_list("pk", "commitment", *days, precision))
     find_last, find_today = cache(_find_last_day), cache(lambda zone: find_day(at, zone).isoformat())
-    shown = Commitment.objects.filter(public(""), pk__in=sorted({row[1] for row in rows})).order_by("pk")
-    named = shown.values_list("pk", "title", "plan__jurisdiction__time_zone")
+    shown = Commitment.objects.filter(public(""), plan__reported_until=None, pk__in=sorted({row[1] for row in rows}))
+    named = shown.order_by("pk").values_list("pk", "title", "plan__jurisdiction__time_zone")
     above = {key: (title, find_today(zone)) for key, title, zone in named}
     return list(above), sorted(
         (find_last(end, exactness), title, key, MILESTONE if start and start > today else UNREPORTED)

@@ -20,7 +20,6 @@ from django.db.models import Exists, OuterRef, QuerySet, Subquery
 from tequio.contributions.models import Contribution
 from tequio.evidence.vocab import EvidenceState, ReviewDecision
 from tequio.kit.month import Precision, last_day
-from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment, KeyAction, Milestone, Move
 from tequio.tracking import progress
 from tequio.tracking.models import Assessment, Evidence, Period, Review, Standing, StatusChange
@@ -77,11 +76,11 @@ class History:
             if verdict.amendments:
                 own = [one for one in self.milestones.values() if one.commitment_id == key]
                 keys = [one.pk for one in _undo_amendments(own, verdict.amendments, at)]
-            steps = {leaf: self._rewind_step(place, leaf, at, verdict.by_milestone.get(leaf)) for leaf in keys}
+            steps = {leaf: self._rewind_step(leaf, at, verdict.by_milestone.get(leaf)) for leaf in keys}
             found[key] = verdict.judge_again(steps, on=place.day_of(at), at=at)
         return found
 
-    def _rewind_step(self, place: Jurisdiction, key: int, at: datetime, today: Step | None) -> Step:
+    def _rewind_step(self, key: int, at: datetime, today: Step | None) -> Step:
         history, move = self.changes.get(key, ()), next((one for one in self.moves.get(key, ()) if one.at > at), None)
         is_told_later = any(one.at > at for one in history)
         if today and not is_told_later and move is None:
@@ -90,7 +89,7 @@ class History:
         standing = _rewind_standing(leaf, history, at) if is_told_later else standing_of(leaf)
         if move:
             _undo_move(leaf, move)
-        return _recall_step(place, leaf, standing)
+        return _recall_step(leaf, standing)
 
 
 def read_history(commitments: Iterable[Commitment], *, at: datetime) -> History:
@@ -293,8 +292,7 @@ def _recall_verdicts(
     found = dict(today)
     waiting = _keep_waiting([one.public_id for verdict in found.values() for one in verdict.disputes], at)
     for key, verdict in found.items():
-        place = verdict.commitment.plan.jurisdiction
-        steps = {row.milestone.pk: _recall_step(place, row.milestone, row.standing) for row in rows[key]}
+        steps = {row.milestone.pk: _recall_step(row.milestone, row.standing) for row in rows[key]}
         others = (said.get((key, track)) for track in Track if track != Track.GOVERNMENT)
         found[key] = replace(
             verdict.judge_again(steps, on=verdict.on, at=at),
@@ -309,8 +307,8 @@ def _keep_waiting(disputes: Collection[str], at: datetime) -> set[str]:
     return set(raised.values_list("public_id", flat=True))
 
 
-def _recall_step(place: Jurisdiction, leaf: Milestone, standing: Standing) -> Step:
+def _recall_step(leaf: Milestone, standing: Standing) -> Step:
     action = leaf.key_action
     above = (action.start, action.end, action.precision) if action else (None, None, "")
     told = (getattr(standing, name) for name in _STANDING)
-    return _make_step(place, leaf.start, leaf.end, leaf.precision, leaf.original_ends_on, *above, *told)
+    return _make_step(leaf.commitment.plan, leaf.start, leaf.end, leaf.precision, leaf.original_ends_on, *above, *told)

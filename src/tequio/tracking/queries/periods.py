@@ -80,7 +80,7 @@ def needs_reason(row: LeafRow, period: Period) -> bool:
 
     Little: stuck, incomplete, late, past the date agreed first, or below half of its number (OGP's "limited").
     """
-    if row.status == Status.FINISHED:
+    if row.status == Status.FINISHED or row.is_unknown:
         return False
     if row.status == Status.NOT_STARTED:
         begins_on = row.milestone.begins_on
@@ -215,7 +215,8 @@ def periods_due(institution: int, *, on: date, jurisdiction: int) -> QuerySet[Pe
     """
     opened = Period.objects.filter(
         plan__state=State.PUBLISHED, plan__jurisdiction=jurisdiction, closed_at__isnull=True, opens_on__lte=on
-    ).select_related("plan__jurisdiction")
+    )
+    opened = opened.filter(plan__reported_until=None).select_related("plan__jurisdiction")
     if not opened.exists():
         return opened.none()
     mine = Milestone.objects.filter(answering(institution), commitment__state=State.PUBLISHED)

@@ -346,6 +346,7 @@ def alerts_of(
     `unlinked` are the milestones of which a link leads nowhere.
     """
     order = list(Severity)
+    rows = [row for row in rows if not row.is_unknown]
     broken = set(unlinked)
     found = [AlertRow(row, alert) for row in rows for alert in _find_alerts(row)]
     if moved is not None and quiet_days:
@@ -357,7 +358,7 @@ def alerts_of(
 def _find_alerts(row: LeafRow) -> Iterable[Alert]:
     leaf = row.milestone
     starts_on = leaf.begins_on
-    has_begun = starts_on is None or starts_on <= row.on
+    has_begun = starts_on is None or starts_on <= row.judged_on
     flags: Mapping[Alert, bool] = {
         Alert.LATE: row.is_late,
         Alert.SLIPPED: row.is_overdue and not row.is_late,
@@ -374,7 +375,7 @@ def _find_alerts(row: LeafRow) -> Iterable[Alert]:
 
 def _is_quiet(row: LeafRow, last: datetime | None, days: int) -> bool:
     """Tell whether something that should be moving has not for some days: since it began, if it never moved."""
-    if row.status == Status.FINISHED:
+    if row.status == Status.FINISHED or row.milestone.commitment.plan.reported_until:
         return False
     since = row.milestone.commitment.plan.jurisdiction.day_of(last) if last else row.milestone.begins_on
     return since is not None and (row.on - since).days > days

@@ -21,7 +21,7 @@ from tequio.kit.prepared import prepared
 from tequio.kit.when import When, when
 from tequio.people.models import Jurisdiction
 from tequio.plans import queries as plans
-from tequio.plans.models import Commitment, Milestone, Party, Share
+from tequio.plans.models import ActionPlan, Commitment, Milestone, Party, Share
 from tequio.plans.queries.shares import Part, is_complete
 from tequio.plans.vocab import PartyRole, Section, ShareRole
 from tequio.tracking.models import Assessment
@@ -45,6 +45,7 @@ class Verdict(Case):
 
     commitment: Commitment
     answerers: tuple[Link, ...]
+    until: date | None = None  # the last day of information of its plan, if that is a past one
     # The rows that name them.
     answering: Sequence[Answerer] = ()
     disputes: tuple[contributions.Dispute, ...] = ()
@@ -61,7 +62,7 @@ class Verdict(Case):
         """
         then = {"parts": tuple(steps.values()), "by_milestone": steps, **_judge_shares(self.shares, steps)}
         amended = [one for one in self.amendments if at is None or datetime.fromisoformat(one["at"]) <= at]
-        return replace(self, on=on, disputes=(), judged=(), amendments=amended, **then)
+        return replace(self, on=self.commitment.plan.cap_day(on), disputes=(), judged=(), amendments=amended, **then)
 
     @property
     def caveat_in_words(self) -> str:
@@ -71,6 +72,10 @@ class Verdict(Case):
     @property
     def headline(self) -> str:
         return f"{super().headline} {self.caveat_in_words}".strip()
+
+    @property
+    def detail(self) -> str:
+        return f"{super().detail} {write_until(self.until)}".strip()
 
     @property
     def word(self) -> str:
@@ -138,6 +143,11 @@ class Verdict(Case):
         return " ".join(filter(None, [self.headline, self.detail, doubt, self.who_answers]))
 
 
+def write_until(day: date | None) -> str:
+    """Say up to which day a past plan has information; nothing of any other."""
+    return _("With information up to %(day)s.") % {"day": write_day(day)} if day else ""
+
+
 def mark_amended(word: object, caveats: Collection[plans.Caveat]) -> str:
     """Return some short words about commitments, with the worst that amendments did to these."""
     if dropped := sum(one.dropped for one in caveats):
@@ -175,11 +185,12 @@ def verdicts_of(commitments: Iterable[Commitment], *, at: datetime) -> dict[int,
     return {
         key: Verdict(
             parts=tuple(steps[key].values()),
-            on=one.plan.jurisdiction.day_of(at),
+            on=one.plan.cap_day(one.plan.jurisdiction.day_of(at)),
             begins_on=one.start,
             end=when(one.end, one.precision),
             **_judge_shares(shares[key], steps[key]),
             commitment=one,
+            until=one.plan.reported_until,
             answerers=link_answerers(answering[key], one.plan.jurisdiction),
             answering=answering[key],
             disputes=tuple(disputes[key]),
@@ -263,11 +274,12 @@ def _select_judgements(commitments: list[int]) -> QuerySet[Any, tuple[int, str]]
 def _read_steps(commitments: Mapping[int, Commitment]) -> Mapping[int, dict[int, Step]]:
     found: dict[int, dict[int, Step]] = defaultdict(dict)
     for key, commitment, *values in _select_steps(list(commitments)):
-        found[commitment][key] = _make_step(commitments[commitment].plan.jurisdiction, *values)
+        found[commitment][key] = _make_step(commitments[commitment].plan, *values)
     return found
 
 
-def _make_step(place: Jurisdiction, *values: Any) -> Step:
+def _make_step(plan: ActionPlan, *values: Any) -> Step:
+    place = plan.jurisdiction
     start, end, precision, first, above_start, above_end, above_precision = values[:7]
     status, is_claim, is_confirmed, finished_on, finished_at, since = values[7:]
     last = find_end(end, precision, above_end, above_precision)
@@ -282,6 +294,7 @@ def _make_step(place: Jurisdiction, *values: Any) -> Step:
         first_end=When(first, Precision.MONTH if is_month else Precision.DAY) if first else None,
         finished_on=finished_on or (place.day_of(told) if told else None),
         accepted_on=place.day_of(since) if since and status == Status.FINISHED and not is_claim else None,
+        is_unknown=plan.reported_until is not None and not is_confirmed,
     )
 
 

@@ -34,7 +34,7 @@ from tequio.tracking.vocab import Status
 from tequio.web.loom import Thread
 
 _BODY = Coalesce("institution__merged_into", "institution")
-_SHOWN = ("public_id", "title", "order", "is_inherited", "amended", "plan__name", "plan__start")
+_SHOWN = ("public_id", "title", "order", "is_inherited", "amended", "plan__name", "plan__start", "plan__reported_until")
 _PLACE = tuple(f"plan__jurisdiction__{one}" for one in ("slug", "name", "time_zone"))
 _STEP = ("pk", "commitment", "key_action", "public_id", "title", "is_proven")
 _STANDING = ("standing__status", "standing__is_claim", "standing__is_confirmed")
@@ -374,12 +374,14 @@ def _assign_steps(
 
 
 def _read_owed_steps(commitments: Mapping[int, Commitment], at: datetime) -> Iterator[tuple[int | None, OwedStep]]:
-    days = {key: one.plan.jurisdiction.day_of(at) for key, one in commitments.items()}
+    days = {key: one.plan.cap_day(one.plan.jurisdiction.day_of(at)) for key, one in commitments.items()}
     rows = _select_owed_steps(list(commitments))
     for pk, key, action, public_id, title, has_evidence, said, is_claim, is_reported, *dates in rows:
         end = find_end(*dates)
         last, status = end.last if end else None, said or Status.NOT_STARTED
-        how = (status, bool(is_claim), has_evidence, last, count_days_late(last, status, days[key]), not is_reported)
+        is_unknown = not is_reported and commitments[key].plan.reported_until
+        late = 0 if is_unknown else count_days_late(last, status, days[key])
+        how = (status, bool(is_claim), has_evidence, last, late, not is_reported)
         yield action, OwedStep(pk, public_id, title, commitments[key], *how)
 
 

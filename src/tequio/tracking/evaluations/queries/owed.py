@@ -18,7 +18,8 @@ from tequio.tracking.vocab import Alert
 
 def owed_alerts(found: QuerySet[Commitment], at: datetime) -> list[OwedAlert]:
     """Flag the public commitments, of one place, that owe a session or the report of an evaluation; four queries."""
-    commitments = list(found.filter(public()).select_related("plan__jurisdiction").order_by("order", "pk"))
+    found = found.filter(public(), plan__reported_until=None)
+    commitments = list(found.select_related("plan__jurisdiction").order_by("order", "pk"))
     if not commitments:
         return []
     place = commitments[0].plan.jurisdiction
