@@ -16,7 +16,6 @@ from uuid import UUID
 
 from tequio.kit.ids import made_at
 from tequio.kit.month import Precision, last_day
-from tequio.kit.when import When
 from tequio.replay.fold import Fold, Thing
 
 LIST = "commitments"
@@ -215,7 +214,8 @@ class Promises:
         until = _read_day(words.get("reported_until"))
         if until is None or self.fold.is_sequel:
             return replace(promise, until=until)
-        ended_on = When(date.fromisoformat(words["end"]), words["precision"]).last
+        ended_on = read_end(words) or date.max
+        ended_on = ended_on.replace(month=12, day=31) if words["precision"] == Precision.YEAR else ended_on
         if max(ended_on, promise.last_day) < self._find_arrival(plan):
             return replace(promise, until=until)
         self.stopped[plan] = str(until)
