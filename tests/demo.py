@@ -60,12 +60,13 @@ def _look_and_interrupt(shell: Installation, told: Told) -> None:
     with shell.start("demo", "--port", str(told.port), "--home", str(told.home)) as demo, requests.Session() as web:
         try:
             assert demo.stdout
-            assert url in demo.stdout.readline()
+            assert f"{url}/ejemplo/" in demo.stdout.readline()
             until(lambda: ": 0 %" not in web.get(f"{url}/nl/").text)
             page = web.get(f"{url}/nl/")
             assert 'id="demo-progress"' in page.text
             assert "/nl/planes/" in page.text
             assert "no-store" in page.headers["Cache-Control"]
+            assert web.get(f"{url}/inicio/recorrido/").status_code == 200
             door = web.get(f"{url}/cuenta/login/")
             refused = web.post(door.url, {"csrfmiddlewaretoken": web.cookies["csrftoken"]})
             assert (refused.status_code, "todavía se está armando" in refused.text) == (403, True)

@@ -41,44 +41,23 @@ from tequio.portal import index
 print(index.is_lacking(), Delivery.objects.filter(reaction__endswith="refresh_index").count(), Entry.objects.count())
 """
 
-ALIVE = """
-import base64
+RETOLD = """
 import json
-from tequio.contributions.models import Contribution
 from tequio.gatherings.models import Lesson
-from tequio.kit import clock
 from tequio.people.models import Jurisdiction, Organisation
-from tequio.plans.models import Commitment, Milestone, PublicReview
-from tequio.tracking.models import Assessment, FilledFormat, ObservationWindow, Period
-today = clock.now().date()
+from tequio.plans.models import Commitment
+from tequio.tracking.models import ObservationWindow
 axes = Commitment.objects.filter(template__code="thematic-axis", state="published")
-window = ObservationWindow.objects.get()
-said = Contribution.objects.filter(thread__thing=window.format.urn)
-two_sided = {
-    one.commitment.title: set(Assessment.objects.filter(commitment=one.commitment).values_list("completion", flat=True))
-    for one in Assessment.objects.filter(reply__isnull=False)
-}
-waiting = Contribution.objects.filter(answered_at=None, state="shown", kind__in=["question", "comment"])
+window = ObservationWindow.objects.get(format__plan__jurisdiction__slug="gto")
 print(json.dumps({
     "axes": axes.count(),
     "authors": axes.values("author").distinct().count(),
     "zone": Jurisdiction.objects.get(slug="gto").time_zone,
     "followed": min(one.milestones.count() - one.goals.count() for one in axes),
     "approved": axes.exclude(approval="").count(),
-    "late": [one.is_late for one in said.order_by("submitted_at")],
     "deadline": [str(window.closes_on), window.length, window.unit],
-    "filled": FilledFormat.objects.filter(response__submitted_at__isnull=False).count(),
-    "differ": all(len(steps) > 1 for steps in two_sided.values()) and len(two_sided),
-    "slipped": sum(1 for one in Milestone.objects.exclude(original_ends_on=None) if one.slippage > 0),
-    "closed": Period.objects.filter(closed_at__isnull=False, snapshot__isnull=False).count(),
-    "open": sum(1 for one in Period.objects.filter(closed_at=None) if one.opens_on <= today <= one.closes_on),
-    "overdue": sum(1 for one in waiting if one.due_on < today),
-    "hidden": Contribution.objects.filter(state="hidden").count(),
-    "reviews": sum(1 for one in PublicReview.objects.all() if one.is_open(on=today)),
     "lessons": [Lesson.objects.filter(kind=kind).count() for kind in ("achievement", "challenge", "learning")],
-    "tasks": Lesson.objects.filter(owner__isnull=False, settled_on=None, due_on__gt=today).count(),
-    "published": Organisation.objects.filter(state="published").count(),
-    "mailed": Contribution.objects.exclude(email="").count(),
+    "published": Organisation.objects.filter(state="published", jurisdiction__slug="nl").count(),
 }))
 """
 
@@ -93,12 +72,12 @@ def rulings(thing):
     said = Point.objects.filter(contribution__thread__thing=thing.urn, contribution__thread__purpose="review")
     return sorted(said.values_list("ruling", flat=True))
 print(json.dumps({
-    "commitment": rulings(Commitment.objects.get(title__contains="dataLABNL")),
+    "commitment": rulings(Commitment.objects.get(title__contains="corte de agua")),
     "drafts": [one.is_final for one in guide.drafts.all()],
     "groups": guide.focus_groups.count(),
     "rulings": sorted(set(rulings(guide))),
     "institutions": Solution.objects.values("institution").distinct().count(),
-    "phases": sorted(Document.objects.values_list("phase", flat=True)),
+    "phases": sorted(set(Document.objects.values_list("phase", flat=True))),
 }))
 """
 
@@ -147,7 +126,7 @@ def test_every_login_that_it_prints_works(told: tuple[Installation, str]) -> Non
 
     count, works = demo.tell(ENTER.format(said=said)).split()
 
-    assert int(count) >= 14
+    assert int(count) >= 24
     assert works == "True"
 
 
@@ -166,22 +145,20 @@ def test_none_of_its_pictures_and_scans_is_taken_for_personal_data(told: tuple[I
     assert (count >= 8, withheld) == (True, [])
 
 
-def test_what_it_tells_is_alive_today(told: tuple[Installation, str]) -> None:
-    demo, _said = told
-
-    tells = json.loads(demo.tell(ALIVE))
+def test_it_retells_the_real_plans(told: tuple[Installation, str]) -> None:
+    tells = json.loads(told[0].tell(RETOLD))
 
     assert (tells["axes"], tells["authors"], tells["zone"]) == (5, 5, "America/Mexico_City")
     assert (tells["followed"], tells["approved"]) == (0, 5), "each goal is followed, each axis names its session"
     assert tells["deadline"] == ["2020-01-31", 2, "weeks"], "the day counts as it was expressed"
-    assert tells["late"] == [False, True]
-    assert tells["filled"] >= 2
-    assert tells["differ"] >= 2, "the sides disagree, and the assessed one replied"
-    assert tells["slipped"] == 2
-    assert (tells["closed"], tells["open"]) == (2, 1)
-    assert tells["overdue"] >= 1
-    assert (tells["hidden"], tells["reviews"], tells["mailed"]) == (1, 1, 0)
-    assert (tells["lessons"], tells["tasks"], tells["published"]) == ([4, 4, 4], 1, 3)
+    assert (tells["lessons"], tells["published"]) == ([4, 4, 4], 3)
+
+
+def test_it_says_where_to_start(copy: Told) -> None:
+    (line,) = (one for one in copy.said.splitlines() if "/ejemplo/" in one)
+
+    assert f"http://127.0.0.1:{copy.port}/ejemplo/" in line
+    assert f"http://127.0.0.1:{copy.port}/inicio/recorrido/" in line
 
 
 def test_its_drafts_were_commented_and_every_voice_was_answered(told: tuple[Installation, str]) -> None:

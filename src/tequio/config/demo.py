@@ -1,7 +1,7 @@
-"""The demo: the real plans of Nuevo León, Guanajuato and México, told through the same actions that people use.
+"""The demo: an invented town and the real plans of Nuevo León, Guanajuato and México, told through people's actions.
 
-The plans are one transaction, and all that happens to them another: a run tells whichever is missing. What is known
-comes from the published documents, in our own words; the progress is invented, and every page of the demo says so.
+The plans are one transaction, and all that happens to them another: a run tells whichever is missing. The real plans
+come from their published documents, in our own words. Delays and disputes happen only in the town.
 """
 
 from __future__ import annotations
@@ -12,32 +12,31 @@ import secrets
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
-from datetime import UTC, date, datetime, timedelta
-from decimal import Decimal
+from datetime import UTC, datetime, timedelta
 from pathlib import Path
 from typing import Any
 
 from django.conf import settings
 from django.contrib.auth.hashers import get_hasher
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.db import transaction
 from django.utils.translation import gettext as _
 
-from tequio.config.living import TELLERS, Living, read_day
+from tequio.catalogue.models import Dataset
+from tequio.config.dating import fill_dates, list_holidays
+from tequio.config.living import TELLERS, Living, enact_story_line, read_day
 from tequio.config.telling import read_dates, teller_of
-from tequio.files.vocab import Licence
 from tequio.kit.actor import SYSTEM
-from tequio.kit.clock import now
+from tequio.kit.clock import find_day, now
+from tequio.kit.part import every_part
 from tequio.people import actions as people
 from tequio.people import queries as people_queries
 from tequio.people.models import Institution, Jurisdiction, Tenure
 from tequio.people.queries import Officer
 from tequio.plans import actions as plans
-from tequio.plans.models import ActionPlan, Milestone
+from tequio.plans.models import ActionPlan
 from tequio.portal import cli as search
+from tequio.portal.vocab import DEMO_TOWN as TOWN
 from tequio.record import queries as record
-from tequio.tracking import actions as tracking
-from tequio.tracking.models import Evidence
 
 Progress = Callable[[str, int, int], None]
 BORN = datetime(2019, 11, 4, 16, tzinfo=UTC)
@@ -46,6 +45,7 @@ FOUNDED = {
     "gto": datetime(2020, 1, 18, 16, 30, tzinfo=UTC),
     "mx": BORN,
 }
+TOWN_AGE, TOWN_ZONE = timedelta(days=310), "America/Mexico_City"
 
 
 @dataclass(frozen=True)
@@ -60,6 +60,19 @@ class Login:
 
 # place, key in the story, e-mail, role code, institution, how the office is called
 PEOPLE = (
+    *(
+        (TOWN, key, f"{mailbox}@{TOWN}.example", role, f"{body} Villa Ejemplo", title)
+        for key, mailbox, role, body, title in (
+            ("coordination", "coordinacion", "coordination", "Oficina de Gobierno Abierto de", "Coordinación"),
+            ("works", "obras", "liaison", "Dirección de Obras de", "Enlace de Obras"),
+            ("water", "agua", "liaison", "Sistema de Agua de", "Enlace de Agua"),
+            ("treasury", "tesoreria", "liaison", "Tesorería de", "Enlace de Tesorería"),
+            ("lighting", "alumbrado", "liaison", "Dirección de Alumbrado de", "Enlace de Alumbrado"),
+            ("society", "sociedad", "civil-society", "Vecinas por", "Representación de sociedad civil"),
+            ("monitoring", "monitoreo", "monitoring-body", "Observatorio Ciudadano de", "Órgano de monitoreo"),
+            ("legal", "juridico", "legal", "Consejería Jurídica de", "Área jurídica"),
+        )
+    ),
     (
         "nl",
         "coordination",
@@ -125,6 +138,7 @@ PEOPLE = (
     ("gto", "university", "universidad@gto.example", "liaison", "Universidad de Guanajuato", "Enlace de la UG"),
 )
 CITIZEN = "ciudadania@nl.example"
+CITIZENS = {TOWN: f"ciudadania@{TOWN}.example", "nl": CITIZEN}
 COORDINATORS = {row[0]: row[4] for row in PEOPLE if row[1] == "coordination"}
 
 
@@ -139,7 +153,8 @@ def load_demo(progress: Progress) -> list[Login]:
             _tell_stories(progress)
             search.catch_up()
     passwords = _demo_passwords()
-    names = {row[2]: (row[0], row[5]) for row in PEOPLE} | {CITIZEN: ("nl", "Ciudadanía")}
+    names = {row[2]: (row[0], row[5]) for row in PEOPLE}
+    names |= {email: (place, "Ciudadanía") for place, email in CITIZENS.items()}
     # Whose institution ended in the story goes by the office that they got afterwards.
     moved = Tenure.objects.filter(office__institution__ended_on__isnull=False, user__email__in=names).values("user")
     held = Tenure.objects.filter(user__in=moved, cut_on=None).order_by("pk")
@@ -163,8 +178,13 @@ def load_plans(progress: Progress) -> None:
 
 
 def is_unfinished() -> bool:
-    """Tell whether the demo lacks what happens to its plans, which brings the first evidence."""
-    return not record.is_installed() or (record.site() == "demo" and not Evidence.objects.exists())
+    """Tell whether the demo lacks what happens to its plans, which brings the first dataset."""
+    return not record.is_installed() or (record.site() == "demo" and not Dataset.objects.exists())
+
+
+def locate_start() -> str:
+    """Return the path of the invented town; nothing in an older demo, which has none."""
+    return f"/{TOWN}/" if Jurisdiction.objects.filter(slug=TOWN).exists() else ""
 
 
 def fill_catalogue(count: int, progress: Progress) -> None:
@@ -191,7 +211,7 @@ def _demo_passwords() -> dict[str, str]:
     if kept.exists() and record.is_installed():
         known: dict[str, str] = json.loads(kept.read_text(encoding="utf-8"))
         return known
-    made = {email: secrets.token_urlsafe(12) for email in [*(row[2] for row in PEOPLE), CITIZEN]}
+    made = {email: secrets.token_urlsafe(12) for email in [CITIZENS[TOWN], *(row[2] for row in PEOPLE), CITIZEN]}
     kept.parent.mkdir(parents=True, exist_ok=True)
     handle = os.open(kept, os.O_WRONLY | os.O_CREAT | os.O_TRUNC, 0o600)
     with os.fdopen(handle, "w", encoding="utf-8") as file:
@@ -216,13 +236,17 @@ def read_stories() -> list[dict[str, Any]]:
 
 
 def _tell_plans(passwords: Mapping[str, str], progress: Progress) -> None:
-    told = read_stories()
+    today = find_day(now(), TOWN_ZONE)
+    told = [fill_dates(story, today) for story in read_stories()]
     done, total = 0, sum(len(story["commitments"]) for story in told)
+    founded = FOUNDED | {TOWN: datetime.combine(today - TOWN_AGE, BORN.timetz())}
     coordination = _found_places(passwords)
+    if any(story["jurisdiction"] == TOWN for story in told):
+        coordination[TOWN] = _found_town(passwords, founded[TOWN])
     plans.load_reference(actor=SYSTEM, at=BORN)
     for story in told:
         place = Jurisdiction.objects.get(slug=story["jurisdiction"])
-        at = FOUNDED[place.slug]
+        at = founded[place.slug]
         chief = coordination[place.slug]
         _add_people(place, story, passwords, chief, at)
         plan = plans.open_plan(jurisdiction=place, values=read_dates(story["plan"]), actor=chief, at=at)
@@ -234,16 +258,20 @@ def _tell_plans(passwords: Mapping[str, str], progress: Progress) -> None:
 
 
 def _tell_stories(progress: Progress) -> None:
-    told = read_stories()
+    first = {plan.jurisdiction.slug: plan for plan in ActionPlan.objects.order_by("-pk")}
+    told = [story for story in read_stories() if story["jurisdiction"] in first]  # an older demo has no town
+    if TOWN in first:  # a build that is taken up on another day keeps the days of its plan
+        founded = Tenure.objects.filter(office__institution__jurisdiction__slug=TOWN).earliest("pk").starts_on
+        told = [fill_dates(story, founded + TOWN_AGE) for story in told]
     done, total = 0, sum(len(story["story"]) for story in told)
     for story in told:
-        plan = ActionPlan.objects.filter(jurisdiction__slug=story["jurisdiction"]).earliest("pk")
+        plan = first[story["jurisdiction"]]
         place = plan.jurisdiction
         people_of = {row[1]: _find_officer(row[2]) for row in PEOPLE if row[0] == place.slug}
         living = Living(plan, list(plan.commitments.order_by("pk")), people_of)
         # Each thing in its order: a period closes on what was true that day.
         for line in sorted(story["story"], key=lambda line: read_day(line[0])):
-            _enact_line(line, living)
+            enact_story_line(line, living)
             done += 1
             progress(f"{place.name}: {line[0]}", done, total)
 
@@ -277,7 +305,7 @@ def _found_places(passwords: Mapping[str, str]) -> dict[str, Officer]:
         actor=SYSTEM,
         at=FOUNDED["nl"],
     )
-    chief = _add_coordination(state, passwords)
+    chief = _add_coordination(state, passwords, FOUNDED["nl"])
     for name, slug in (("Monterrey", "monterrey"), ("San Pedro Garza García", "san-pedro")):
         people.create_jurisdiction(
             name=name,
@@ -298,13 +326,29 @@ def _found_places(passwords: Mapping[str, str]) -> dict[str, Officer]:
         actor=SYSTEM,
         at=FOUNDED["gto"],
     )
-    return {"mx": national, "nl": chief, "gto": _add_coordination(other, passwords)}
+    return {"mx": national, "nl": chief, "gto": _add_coordination(other, passwords, FOUNDED["gto"])}
 
 
-def _add_coordination(place: Jurisdiction, passwords: Mapping[str, str]) -> Officer:
+def _found_town(passwords: Mapping[str, str], at: datetime) -> Officer:
+    """Found the invented town, in no state, with every part of the site and with days off."""
+    name, mexico = "Villa Ejemplo (municipio ficticio)", Jurisdiction.objects.get(slug="mx")
+    town = people.create_jurisdiction(
+        name=name, slug=TOWN, level="municipality", time_zone=TOWN_ZONE, parent=mexico, actor=SYSTEM, at=at
+    )
+    chief = _add_coordination(town, passwords, at)
+    people.choose_parts(jurisdiction=town, used=[one.code for one in every_part()], actor=chief, at=at)
+    kept = ("name", "time_zone", "working_days", "reviewers", "reviewers_of_coordination", "retention_days")
+    rules = {one: getattr(town, one) for one in kept}
+    people.change_jurisdiction(
+        jurisdiction=town, holidays=list_holidays(at.date() + TOWN_AGE), **rules, actor=chief, at=at
+    )
+    people.open_account(email=CITIZENS[TOWN], password=passwords[CITIZENS[TOWN]], actor=SYSTEM, at=at)
+    return chief
+
+
+def _add_coordination(place: Jurisdiction, passwords: Mapping[str, str], at: datetime) -> Officer:
     """Add the institution that coordinates a place, and its first office."""
     row = next(one for one in PEOPLE if one[:2] == (place.slug, "coordination"))
-    at = FOUNDED[place.slug]
     sector, branch = ("oversight", "autonomous") if place.slug == "gto" else ("government", "")
     body = people.add_institution(jurisdiction=place, name=row[4], sector=sector, branch=branch, actor=SYSTEM, at=at)
     return _add_officer(body, row, passwords, SYSTEM, at)
@@ -332,49 +376,3 @@ def _add_officer(
     account = people.open_account(email=row[2], password=passwords[row[2]], actor=SYSTEM, at=at)
     tenure = people.grant_office(user=account, institution=body, role=row[3], title=row[5], actor=actor, at=at)
     return Officer(account, tenure.office)
-
-
-def _enact_line(line: Sequence[Any], living: Living) -> None:
-    """Let one line of the story happen: a report, a piece of evidence, its review, or what config/living.py knows."""
-    day, who, what, *rest = line
-    at = datetime.combine(read_day(day), datetime.min.time(), UTC) + timedelta(hours=17)
-    if isinstance(rest[0], dict):
-        living.enact_line(who, what, rest[0], at)
-        return
-    commitment, number, *rest = rest
-    extra = rest.pop() if rest and isinstance(rest[-1], dict) else {}
-    _act_on_milestone(living.leaves[commitment - 1][number - 1], what, rest, extra, living.people_of[who], at)
-
-
-def _act_on_milestone(
-    milestone: Milestone, what: str, rest: Sequence[str], extra: Mapping[str, str], actor: Officer, at: datetime
-) -> None:
-    value = Decimal(extra["value"]) if "value" in extra else None
-    if what == "status":
-        tracking.report_status(milestone=milestone, status=rest[0], note=rest[1], value=value, actor=actor, at=at)
-    elif what == "evidence":
-        tracking.submit_evidence(
-            milestone=milestone,
-            kind=rest[0],
-            title=rest[1],
-            credit=str(actor.office.institution),
-            licence=Licence.CC_BY,
-            upload=None if "url" in extra else _write_paper(rest[1], milestone, at.date()),
-            url=extra.get("url", ""),
-            dated_on=at.date(),
-            value=value,
-            actor=actor,
-            at=at,
-        )
-    else:
-        piece = Evidence.objects.filter(milestone=milestone).latest("pk")
-        decision = {"accept": "accepted", "return": "returned"}[what]
-        tracking.review_evidence(
-            evidence=piece, decision=decision, reason=rest[0], shows_personal_data=False, actor=actor, at=at
-        )
-
-
-def _write_paper(title: str, milestone: Milestone, day: date) -> SimpleUploadedFile:
-    """Write the small document that stands for a piece of evidence in the demo."""
-    body = f"{title}\n\nHito: {milestone.title}\nFecha: {day}\n\nDocumento de muestra: no es un documento oficial.\n"
-    return SimpleUploadedFile(f"evidencia-{day}.txt", body.encode(), content_type="text/plain")

@@ -3,10 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
-from datetime import date, datetime, timedelta
+from datetime import UTC, date, datetime, timedelta
+from decimal import Decimal
 from typing import Any
 
 from django.conf import settings
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import translation
 
 from tequio.config import rooms
@@ -14,6 +16,7 @@ from tequio.config.telling import read_dates
 from tequio.contributions import actions as contributions
 from tequio.contributions.models import Contribution
 from tequio.contributions.vocab import Purpose
+from tequio.files.vocab import Licence
 from tequio.gatherings import actions as gatherings
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
@@ -28,7 +31,7 @@ from tequio.tracking import queries as followed
 from tequio.tracking.evaluations import actions as evaluations
 from tequio.tracking.formats import actions as formats
 from tequio.tracking.formats.models import FilledFormat, IndicatorFormat
-from tequio.tracking.models import Assessment, Period
+from tequio.tracking.models import Assessment, Evidence, Period
 
 # The addresses of organisations that nobody founded; the demo writes to none.
 ADDRESS = "organizacion@sociedad.example"
@@ -296,3 +299,49 @@ class Living:
             institution=body, unit=told["unit"], shares=told["shares"], interest=told["interest"], **who
         )
         people.publish_ally(ally=kept, is_public=True, **who)
+
+
+def enact_story_line(line: Sequence[Any], living: Living) -> None:
+    """Let one line of the story happen: a report, a piece of evidence, its review, or what `Living` knows."""
+    day, who, what, *rest = line
+    at = datetime.combine(read_day(day), datetime.min.time(), UTC) + timedelta(hours=17)
+    if isinstance(rest[0], dict):
+        living.enact_line(who, what, rest[0], at)
+        return
+    commitment, number, *rest = rest
+    extra = rest.pop() if rest and isinstance(rest[-1], dict) else {}
+    _act_on_milestone(living.leaves[commitment - 1][number - 1], what, rest, extra, living.people_of[who], at)
+
+
+def _act_on_milestone(
+    milestone: Milestone, what: str, rest: Sequence[str], extra: Mapping[str, str], actor: Officer, at: datetime
+) -> None:
+    value = Decimal(extra["value"]) if "value" in extra else None
+    if what == "status":
+        tracking.report_status(milestone=milestone, status=rest[0], note=rest[1], value=value, actor=actor, at=at)
+    elif what == "evidence":
+        tracking.submit_evidence(
+            milestone=milestone,
+            kind=rest[0],
+            title=rest[1],
+            credit=str(actor.office.institution),
+            licence=Licence.CC_BY,
+            upload=None if "url" in extra else _write_paper(rest[1], milestone, at.date()),
+            url=extra.get("url", ""),
+            dated_on=at.date(),
+            value=value,
+            actor=actor,
+            at=at,
+        )
+    else:
+        piece = Evidence.objects.filter(milestone=milestone).latest("pk")
+        decision = {"accept": "accepted", "return": "returned"}[what]
+        tracking.review_evidence(
+            evidence=piece, decision=decision, reason=rest[0], shows_personal_data=False, actor=actor, at=at
+        )
+
+
+def _write_paper(title: str, milestone: Milestone, day: date) -> SimpleUploadedFile:
+    """Write the small document that stands for a piece of evidence in the demo."""
+    body = f"{title}\n\nHito: {milestone.title}\nFecha: {day}\n\nDocumento de muestra: no es un documento oficial.\n"
+    return SimpleUploadedFile(f"evidencia-{day}.txt", body.encode(), content_type="text/plain")

@@ -169,7 +169,9 @@ class Teller:
             **placed,
         }
         values |= _read_numbers(told, "target")
-        if "start" in told:
+        if told.get("start", "").count("-") == 2:
+            values |= read_dates({"start": told["start"], "end": told["end"], "precision": "day"})
+        elif "start" in told:
             values |= read_dates({"start": f"{told['start']}-01", "end": f"{told['end']}-01", "precision": "month"})
         parties = []
         for name, unit, titles in told.get("parties", ()):

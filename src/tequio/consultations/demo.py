@@ -54,7 +54,7 @@ def tell_answers(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, An
     for count, option, *words in told["answers"]:
         for text in [*words, *[""] * (count - len(words))]:
             given = {"tema": asking.Given(choices=[option]), "necesidad": asking.Given(text=text)}
-            profile = {trait: lot.choice(codes) for trait, codes in _PEOPLE.items()}
+            profile = {trait: lot.choice(codes) for trait, codes in (_PEOPLE | told.get("people", {})).items()}
             said: dict[str, Any] = {"profile": profile, "sensitive": profile | {"sensitive_consent": True}}
             asking.enter_response(version=version, given=given, channel=told["channel"], **said, **who)
 

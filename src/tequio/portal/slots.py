@@ -22,6 +22,8 @@ from tequio.portal.exports import GROUP_FIELDS
 from tequio.portal.policies import can_change_cover
 from tequio.portal.queries.covers import find_cover, show_cover_files
 from tequio.portal.queries.findable import findable_places
+from tequio.portal.queries.tour import has_town, list_real_places
+from tequio.portal.vocab import DEMO_TOWN
 from tequio.web import large, page, process
 from tequio.web.navigation import MAIN_ENTRIES, SITE, MenuEntry, find_entry
 
@@ -40,6 +42,7 @@ def fill() -> None:
     jobs.chores.add(dataset.Sweeper().sweep_downloads)
     page.menu.add(menu)
     page.header.add(describe_header)
+    page.header.add(describe_demo)
     page.footer.add(footer)
     dictionaries.add(lambda: [*delays.FIELDS, *delays.STEP_FIELDS])
 
@@ -81,6 +84,21 @@ def describe_header(request: HttpRequest) -> dict[str, Any]:
         "search": "" if has_search else search,
         "links": links,
     }
+
+
+def describe_demo(request: HttpRequest) -> dict[str, Any]:
+    """Give the demo's band what is true of this place, and its front page the way to the town and to the others."""
+    if not has_town():
+        return {}
+    place, tour = getattr(request, "jurisdiction", None), (_("Take the tour"), address_of("portal:tour"))
+    if place is None:
+        says = _("Villa Ejemplo is invented; the real places are retold from their documents, with marked samples.")
+    elif place.slug == DEMO_TOWN:
+        says = _("This town and all that happens in it are invented.")
+    else:
+        says = _("Not an official page: it retells this place's documents. What is marked as a sample is invented.")
+    town_url = address_of("portal:place", DEMO_TOWN)
+    return {"demo": {"says": says, "tour": tour, "town_url": town_url, "real_places": list_real_places}}
 
 
 def footer(request: HttpRequest) -> list[tuple[Any, str]]:

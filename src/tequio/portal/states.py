@@ -56,6 +56,11 @@ def name_within(place: Jurisdiction, key: str) -> str:
     return name_state(key) if is_within else str(place.get_level_display())
 
 
+def _label_tile(key: str, places: int) -> str:
+    """Return a tile's letters. What other places do is not put under the country's."""
+    return escape(_("Others")) if key == ELSEWHERE and places > 1 else _LETTERS[key]
+
+
 def draw_tiles(sums: Mapping[str, Any], chosen: str) -> SafeString:
     """Draw the map's tiles, of which those with places lead there; nothing if no place lies in a known state.
 
@@ -70,7 +75,7 @@ def draw_tiles(sums: Mapping[str, Any], chosen: str) -> SafeString:
             drawn.append(
                 f'<a href="/?estado={key}" class="{one.dye}" transform="translate({x} {y})"{current}>'
                 f"<title>{escape(name_state(key))}: {escape(one.in_words)}</title>{_SQUARE}"
-                f'<text x="19" y="15">{_LETTERS[key]}</text>'
+                f'<text x="19" y="15">{_label_tile(key, one.places)}</text>'
                 f'<text x="19" y="31" class="count">{f"{one.late:,}" if one.commitments else "–"}</text></a>'
             )
         elif key != ELSEWHERE:

@@ -21,6 +21,7 @@ from tequio.portal.views import (
     news,
     participation,
     search,
+    tour,
 )
 from tequio.web.navigation import SITE, MenuEntry
 
@@ -43,6 +44,7 @@ urlpatterns = [
     path("", cloth.home, name="home"),
     *(path(f"{SITE}/{one.value}/", view, name=view.__name__) for one, view in _ENTRIES.items()),
     *(path(f"<slug:jurisdiction>/{one.value}/", view, name=f"{view.__name__}_place") for one, view in _ENTRIES.items()),
+    path(f"{SITE}/recorrido/", tour.show_tour, name="tour"),
     path("atrasados/", cloth.late_list, name="late"),
     re_path(r"^atrasados\.(?P<shape>xlsx|csv)$", cloth.late_file, name="late_file"),
     path("pasos-atrasados.csv", cloth.late_file, {"shape": "csv", "of_steps": True}, name="late_steps_csv"),

@@ -62,3 +62,5 @@ NEWS = {fact: word for word, group in GROUPS.items() for fact in group.facts.spl
 # The kinds of urns whose page can have a picture.
 COVERED = frozenset({"gathering", "consultation", "call", "appeal", "work"})
 COVER_BYTES = 11_000  # what such a page leaves of the 60 kB of a first visit
+
+DEMO_TOWN = "ejemplo"  # the address of the demo's invented municipality

@@ -109,7 +109,7 @@ def work(with_parent: Annotated[bool, typer.Option(hidden=True)] = False) -> Non
     worker.run(with_parent=with_parent)
 
 
-@command(_("Set up the demo and serve it. Its plans are real ones."))
+@command(_("Set up the demo and serve it. It has an invented town and three real plans."))
 def demo(
     serve: Annotated[bool, typer.Option("--serve/--no-serve", help=_("Stop before serving."))] = True,
     host: Host = "127.0.0.1",
@@ -159,6 +159,7 @@ def _finish_demo(host: str, port: int, witness: Path, datasets: int) -> int:
     from tequio.config import demo as told
     from tequio.config.console import locate_mails
     from tequio.config.ops import neighbour, preview, progress
+    from tequio.kit.route import address_of
 
     with progress.show_progress() as shown, _keep_statements():
         logins = told.load_demo(preview.share_progress(shown))
@@ -167,7 +168,10 @@ def _finish_demo(host: str, port: int, witness: Path, datasets: int) -> int:
     says = _("Mails to addresses that end in .example are written to %(file)s; all others are printed here.")
     typer.echo(says % {"file": locate_mails()}, err=True)
     for login in logins:
-        typer.echo(f"{login.place:<4} {login.role:<34} {login.email:<28} {login.password}")
+        typer.echo(f"{login.place:<7} {login.role:<38} {login.email:<28} {login.password}")
+    if start := told.locate_start():
+        says, tour = _("Start at %(url)s (an invented town). A tour for each role: %(tour)s"), address_of("portal:tour")
+        typer.echo(says % {"url": f"http://{host}:{port}{start}", "tour": f"http://{host}:{port}{tour}"})
     return 0
 
 
@@ -187,10 +191,12 @@ def _keep_statements() -> Iterator[None]:
 
 
 def _finish_beside_preview(host: str, port: int, finish: Callable[[], int]) -> int:
+    from tequio.config import demo as told
     from tequio.config.ops import preview, serving
 
     site = serving.Site(host, port)
-    says = _("The plans can be read at %(url)s while the rest is built. The logins follow.") % {"url": site.url}
+    url = site.url + told.locate_start()
+    says = _("The plans can be read at %(url)s while the rest is built. The logins follow.") % {"url": url}
     code = preview.serve_preview(site, lambda: sys.exit(run_command(demo, finish)), ready=lambda: typer.echo(says))
     if code == 0:
         return 0

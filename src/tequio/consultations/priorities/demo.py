@@ -18,7 +18,7 @@ def tell_ranking(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, An
     needs = [
         one["id"] for call in queries.offer_calls(ranking) for one in call.results["needs"] if one["title"] in topics
     ]
-    brought = {one.title: one for one in actions.bring_needs(ranking=ranking, needs=needs, **who)}
+    brought = {one.title: one for one in actions.bring_needs(ranking=ranking, needs=needs, **who)} if needs else {}
     for title, said in topics.items():
         topic = brought.get(title)
         scores = {factor: (score, topic.reasons[factor]) for factor, score in topic.scores.items()} if topic else {}

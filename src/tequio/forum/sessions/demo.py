@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from datetime import datetime, time, timedelta
+from datetime import date, datetime, time, timedelta
 from typing import Any
 from zoneinfo import ZoneInfo
 
@@ -13,9 +13,9 @@ from tequio.forum.sessions.vocab import ItemKind
 
 
 def tell_summons(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:
-    """Call a session so many days ahead, with what waited for it and some matters more."""
+    """Call a session on a day or so many days ahead, with what waited for it and some matters more."""
     place = plan.jurisdiction
-    day = place.day_of(who["at"]) + timedelta(days=told["in_days"])
+    day = date.fromisoformat(told["on"]) if "on" in told else place.day_of(who["at"]) + timedelta(days=told["in_days"])
     starts_at = datetime.combine(day, time.fromisoformat(told["hour"]), ZoneInfo(place.time_zone))
     body = Body.objects.get(jurisdiction=place, short_name=told["body"])
     session = actions.draft_session(body=body, values=told["session"] | {"starts_at": starts_at}, **who)
