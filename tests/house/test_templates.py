@@ -60,6 +60,11 @@ ONE_WAY = {
         r'\{% glyph "(?:accepted|late)"',
         r"components/status|tracking/|gatherings/tables/|forum/standards/standards",
     ),
+    "writes a protected count of people by hand, not its Bounds with the filter `amount`": (
+        r"≈|(?:More|Fewer) than \{\{|\}\} or (?:more|fewer)\s*\{%|\bpublic_supports\b",
+        # What a source rounded keeps its mark.
+        r"components/bars\.|outreach/social/",
+    ),
     "offers to print before its last line": (
         r"components/print\.html[^%]*%\}(?!(?:\{% endif %\})?\n\{% endblock)|\sdata-print\b",
         # Sheets that are opened in order to be printed.
@@ -96,6 +101,9 @@ def test_there_is_one_way_to_do_what_many_pages_do() -> None:
     "text",
     [
         '<input type="search" name="q">',
+        "<td>≈{{ one.readers|thousands }}</td>",
+        "{% blocktranslate %}More than {{ n }}{% endblocktranslate %}",
+        "{% blocktranslate %}{{ n }} or more{% endblocktranslate %}",
         '<span class="badge done">Held</span>',
         '<p>{% glyph "late" %} Mind this</p>',
         '{% block main %}\n<div class="stack">\n  <h1>Sessions</h1>',

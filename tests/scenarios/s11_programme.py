@@ -161,7 +161,7 @@ def read_what_came_of_it(call: Consultation, visit: Visit) -> None:
     shown = " ".join(page.locator("main").inner_text().split())
     for one in ("Lo más pedido pasa a la priorización.", "Va primero: Agua", "25 % Tasa de respuesta", "Mujeres"):
         assert one in shown
-    assert "En papel: ≈10" in shown
+    assert "En papel: 6 a 14" in shown
     assert page.locator("tr.withheld", has_text="Cultura").count() == 1
     assert (axe(page), overflow(page)) == ([], 0)
     page.click("text=Leer el informe completo")

@@ -34,6 +34,6 @@ def test_frequent_topics_of_the_inbox_join_the_requests_once_published(db: None,
 
     assert [(one.title, one.total) for one in before.context["groups"]] == [("Sueldos", 30)]
     assert [(one.title, one.total) for one in after.context["groups"]] == [("Sueldos", 35), ("Baches", 10)]
-    assert "10 × ≈10 ÷ ≈20 ≈ 5.0" in " ".join(after.text.split())
+    assert "10 × 10 ÷ 20 = 5.0" in " ".join(after.text.split())
     for page in (after, source):
         assert [word for word in ("Baches", "Panteones", "Zenaida") if word in page.text] == ["Baches"]

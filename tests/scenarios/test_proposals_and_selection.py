@@ -47,9 +47,9 @@ def test_a_neighbour_proposes_and_reads_what_came_of_it(world: SimpleNamespace, 
     page.fill("[name=que]", IDEA)
     page.press("[name=que]", "Enter")
     page.click("#alike a")
-    assert "Menos de 5" in page.inner_text("#support")
+    assert "1 a 4" in page.inner_text("#support")
     press(page, "Apoyar esta propuesta")
-    assert (page.inner_text("#support .figure-value"), overflow(page)) == ("5 o más", 0)
+    assert (page.inner_text("#support .figure-value"), overflow(page)) == ("5 a 9", 0)
     page.goto(f"{live_server.url}{world.call.address('propose')}?que={IDEA}")
     press(page, "Publicar la propuesta")
     link = page.url

@@ -182,7 +182,7 @@ def cross_it(world: SimpleNamespace, visit: Visit, desk: Any, at: datetime) -> N
     send(desk)
     page = visit(diagnosis, look=LOOKS[0])
     follow(page, "Contratos explicados")
-    assert "30.0 + 19.2 + 15.0 ≈ 64.2" in page.inner_text("#peso")
+    assert "30.0 + 19.2 + 15.0 = 64.2" in page.inner_text("#peso")
     assert "Palabras que coincidieron: contratos" in page.inner_text("#peso")
     page.wait_for_load_state()
     assert (axe(page), overflow(page)) == ([], 0)

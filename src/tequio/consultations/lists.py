@@ -12,14 +12,17 @@ from django.utils.translation import gettext_lazy as _
 from tequio.consultations import policies, queries
 from tequio.consultations.models import Consultation
 from tequio.consultations.queries import Turnout, Unanswered
-from tequio.consultations.queries.turnout import bound_rate
+from tequio.consultations.queries.turnout import add_people, bound_rate
 from tequio.consultations.vocab import BADGES, Mechanism, State
 from tequio.kit import clock, dataset
+from tequio.kit.figures import write_amount, write_part
 from tequio.kit.part import leads_on
 from tequio.kit.text import matches_search
 from tequio.people.models import Jurisdiction
+from tequio.questionnaires.queries import rules_of
 from tequio.web.api import code_schema
 from tequio.web.lists import API, DATA, FILES, PAGE, Address, Badge, Column, ForPrograms, Order, PublicList, Urn
+from tequio.web.ranges import list_bound_columns
 from tequio.web.templatetags.tequio import percent
 from tequio.web.ways import Way
 
@@ -101,10 +104,10 @@ def _sum_turnouts(place: Jurisdiction) -> Sequence[tuple[Any, Any]]:
     """Add up only what each call tells, so that the sums tell nothing more."""
     rows = _find_turnouts(place)
     figures: list[tuple[Any, Any]] = [
-        (f"{sum(one.call.is_concluded for one in rows)} / {len(rows)}", _("Consultations with results")),
-        (f"{sum(one.responses or 0 for one in rows):,}", _("Answers, at least")),
+        (write_part(sum(one.call.is_concluded for one in rows), len(rows)), _("Consultations with results")),
+        (write_amount(add_people(rows)), _("Answers to all of them")),
     ]
-    if share := bound_rate(rows):
+    if (share := bound_rate(rows)) and share.if_narrow:
         figures.append((percent(share), _("Response rate, where it is known")))
     return figures
 
@@ -113,14 +116,14 @@ def say_channels(turnout: Turnout) -> list[str]:
     """Say by which channels people took part, a line for each."""
     lines = []
     if turnout.responses:
-        for label, count in ((_("On the site"), turnout.on_site), (_("On paper"), turnout.on_paper)):
-            lines.append(f"{label}: {_say_about(count)}")
+        for label, people in ((_("On the site"), turnout.site_people), (_("On paper"), turnout.paper_people)):
+            lines.append(f"{label}: {write_amount(people)}")
     few = _("figure withheld")
     return lines + [f"{label}: {few if count is None else format(count, ',')}" for label, count in turnout.others]
 
 
-def _say_about(count: int | None) -> Any:
-    return f"≈{count:,}" if count else _("figure withheld")
+def _bound_columns(name: str, heading: Any, people: str) -> list[Column]:
+    return list_bound_columns(name, heading, lambda one: getattr(one, people) if one.call.questionnaire_id else None)
 
 
 _ROUNDED = _("Rounded; empty where they are too few to tell")
@@ -144,7 +147,7 @@ TURNOUT = PublicList(
             _("Response rate"),
             int | None,
             lambda one: one.rate_bounds and one.rate_bounds.percent,
-            lambda one: percent(one.rate_bounds),
+            lambda one: percent(one.rate_bounds and one.rate_bounds.if_narrow),
             meaning=_("Answers for each hundred people who were invited; empty while it is unsure"),
         ),
         Column("on_site", _("On the site"), int | None, meaning=_ROUNDED, where=FILES),
@@ -163,6 +166,9 @@ TURNOUT = PublicList(
             lambda one: one.rate_bounds and one.rate_bounds.percent_high,
             where=FILES,
         ),
+        *_bound_columns("responses", _("Answers"), "people"),
+        *_bound_columns("on_site", _("On the site"), "site_people"),
+        *_bound_columns("on_paper", _("On paper"), "paper_people"),
         Column("channels", _("By channel"), cell=say_channels, where=PAGE),
     ),
     url=lambda one: one.call.get_absolute_url(),
@@ -201,13 +207,16 @@ NEED_COLUMNS = (
     Column("need", _("Need"), value=itemgetter("title")),
     Column("mentions", _("Mentions"), int | None, itemgetter("mentions"), meaning=_ROUNDED),
     Column("mechanism", _("Where its mentions come from"), Mechanism, itemgetter("mechanism")),
+    *list_bound_columns("mentions", _("Mentions"), itemgetter("people")),
 )
 QUOTATION_COLUMNS = (Column("quotation", _("Quotation"), value=attrgetter("text")),)
 
 
 def list_needs(call: Consultation) -> list[dict[str, Any]]:
     """Return the published needs of a call, as NEED_COLUMNS read them."""
-    return [one | {"consultation": call.urn} for one in call.results.get("needs", ())]
+    least = call.results.get("rounded_to") or rules_of(call.jurisdiction).least
+    needs = queries.bound_mentions(call.results, least)
+    return [one | {"consultation": call.urn, "people": people} for one, people in needs]
 
 
 def read_needs(place: Jurisdiction, _at: datetime) -> Iterator[dict[str, Any]]:

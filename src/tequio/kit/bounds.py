@@ -36,6 +36,11 @@ class Bounds:
         return math.ceil(self.high * 100)
 
     @property
+    def if_narrow(self) -> Bounds | None:
+        """Of a share: itself, unless its ends are more than half the whole apart, and so say nothing."""
+        return self if self.percent_high - self.percent_low <= 50 else None
+
+    @property
     def tenths(self) -> tuple[Decimal, Decimal]:
         """Of a mean: its ends with one decimal, rounded outwards."""
         return Decimal(math.floor(self.low * 10)).scaleb(-1), Decimal(math.ceil(self.high * 10)).scaleb(-1)
@@ -45,6 +50,16 @@ def bound_count(count: int | None, least: int = 1, *, total: int | None = None) 
     """Return what a result of `round_count` stands for, among an exact `total`. With a `least` of 1 it is exact."""
     low, high = (0, least) if count is None else (max(count - least + 1, min(count, least)), count + least - 1)
     return Bounds(low, high if total is None else min(high, total))
+
+
+def bound_floor(count: int, least: int) -> Bounds:
+    """Return what a count stands for that moves by whole steps, so that less than one step is missing from it."""
+    return Bounds(count, count + least - 1)
+
+
+def bound_steps(count: int, least: int) -> Bounds:
+    """Return what a result of `count_in_steps` stands for: less than two steps are missing from it."""
+    return bound_floor(count, 2 * least)
 
 
 def bound_share(part: Bounds, whole: Bounds, others: int | Fraction = 0) -> Bounds:

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 
+from tequio.kit.bounds import Bounds, bound_floor
 from tequio.kit.slot import Slot
+from tequio.kit.suppression import LEAST
 
 
 @dataclass(frozen=True)
@@ -14,6 +16,11 @@ class HeardTopic:
     name: str
     messages: int
     url: str
+
+    @property
+    def people(self) -> Bounds:
+        """What its count stands for, which is rounded down."""
+        return bound_floor(self.messages, LEAST)
 
 
 # The topics of a place, by its key, exactly as a public page counts them: no small count.

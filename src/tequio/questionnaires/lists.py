@@ -11,6 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 from ninja import Field, Schema
 
+from tequio.kit.figures import write_amount
 from tequio.questionnaires import policies, queries
 from tequio.questionnaires.models import Questionnaire, Version
 from tequio.questionnaires.vocab import Audience, State
@@ -46,6 +47,10 @@ def _tell_received(one: Any) -> int | None:
     return None if one.audience == Audience.ANYBODY and 0 < one.received < one.ruled_least else int(one.received)
 
 
+def _say_received(one: Any) -> str:
+    return write_amount(queries.bound_received(one, one.received, one.ruled_least))
+
+
 def _describe_versions(one: Questionnaire) -> list[VersionOut]:
     return [
         VersionOut(
@@ -74,7 +79,7 @@ QUESTIONNAIRES = PublicList(
         Column("audience", pgettext_lazy("questionnaire", "Who responds"), Audience),
         Column("state", _("State"), Annotated[State, code_schema(State)], meaning=_("Whether it takes answers")),
         Column("is_public", _("Whether everybody reads what institutions answer"), bool, where=DATA),
-        Column("received", _("Answers"), int | None, _tell_received, where=PAGE | FILES),
+        Column("received", _("Answers"), int | None, _tell_received, _say_received, where=PAGE | FILES),
         Column("merged", _("Answers that do not count: merged duplicates, and corrected ones"), int, where=DATA),
         Column(
             "versions", _("Its published versions, the newest first"), list[VersionOut], _describe_versions, where=API

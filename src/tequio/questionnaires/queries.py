@@ -15,8 +15,9 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import secret, urn
 from tequio.kit.actor import Actor
+from tequio.kit.bounds import Bounds, bound_count, bound_floor, bound_steps
 from tequio.kit.slot import Slot
-from tequio.kit.suppression import LEAST
+from tequio.kit.suppression import LEAST, count_in_steps
 from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
 from tequio.people.queries import GROUPS_QUESTION, Officer, SensitiveQuestion, institution_and_merged
@@ -82,6 +83,15 @@ def with_counts(found: QuerySet[Questionnaire]) -> QuerySet[Questionnaire]:
     return found.annotate(
         received=Count("versions__responses", filter=counted), merged=Count("versions__responses__merged_into")
     )
+
+
+def bound_received(questionnaire: Questionnaire, total: int, least: int) -> Bounds:
+    """Return how many answered it, as every page tells: people in steps while it is open, and never a few of them."""
+    if questionnaire.audience != Audience.ANYBODY:
+        return bound_count(total)
+    if questionnaire.is_open:
+        return bound_steps(count_in_steps(total, least), least)
+    return bound_count(total) if total >= least else bound_floor(0, least)
 
 
 def count_merged(questionnaire: Questionnaire) -> int:

@@ -25,6 +25,7 @@ class Bar:
     url: str = ""
     bounds: Bounds | None = None  # of its share, where the counts are rounded
     longest: Fraction = Fraction(0)  # how far a rounded count may reach; `length` is how far it surely does
+    people: Bounds | None = None  # what a rounded count stands for: the page writes this, never the count
 
     @property
     def width(self) -> str:
@@ -48,18 +49,28 @@ def make_bars(counts: Iterable[tuple[Any, Amount | None]], whole: Amount | None 
     ]
 
 
-def make_rounded_bars(counts: Iterable[tuple[Any, int | None]], least: int, whole: Bounds | None = None) -> list[Bar]:
-    """Return the same for results of `round_count`: each share and each length is a range."""
+def make_rounded_bars(
+    counts: Iterable[tuple[Any, int | None]], least: int, whole: Bounds | None = None, *, total: int | None = None
+) -> list[Bar]:
+    """Return the same for results of `round_count`, none above a `total`: each count, share and length is a range."""
     rows = list(counts)
+    ends = [bound_count(count, least, total=int(whole.high) if whole else total) for _label, count in rows]
     if whole is None:
-        return make_range_bars((label, n, None if n is None else bound_count(n, least)) for label, n in rows)
+        return make_people_bars((*row, one) for row, one in zip(rows, ends, strict=True))
     shares = bound_shares([count for _label, count in rows], whole, least)
-    return [make_share_bar(*row, share) for row, share in zip(rows, shares, strict=True)]
+    return [make_share_bar(*row, share, one) for row, share, one in zip(rows, shares, ends, strict=True)]
 
 
-def make_share_bar(label: Any, count: int | None, share: Bounds | None) -> Bar:
-    """Return the row of a rounded count, given the range of its share."""
-    return replace(_make_range_bar(label, count, share, 1), bounds=share)
+def make_share_bar(label: Any, count: int | None, share: Bounds | None, people: Bounds | None = None) -> Bar:
+    """Return the row of a rounded count, given the range of its share and its own."""
+    return replace(_make_range_bar(label, count, share, 1), bounds=share, people=people)
+
+
+def make_people_bars(counts: Iterable[tuple[Any, int | None, Bounds]]) -> list[Bar]:
+    """Return a row for each label, rounded count of people and what that stands for; they have no whole."""
+    rows = list(counts)
+    bars = make_range_bars((label, count, None if count is None else ends) for label, count, ends in rows)
+    return [replace(bar, people=row[2]) for bar, row in zip(bars, rows, strict=True)]
 
 
 def make_range_bars(counts: Iterable[tuple[Any, Amount | None, Bounds | None]]) -> list[Bar]:

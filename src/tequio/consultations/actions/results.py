@@ -207,7 +207,8 @@ def publish_results(
         call.questionnaire = questionnaires.close_questionnaire(questionnaire=call.questionnaire, actor=actor, at=at)
     results = queries.write_results(call)
     has_new_words = call.quotations.filter(is_public=False).update(is_public=True)
-    if not has_new_words and call.results == results | {"reason": call.results.get("reason")}:
+    before = {"rounded_to": results["rounded_to"]} | call.results  # older results do not say it
+    if not has_new_words and before == results | {"reason": call.results.get("reason")}:
         return call
     call.results = results | {"reason": take_reason(reason) if call.is_concluded else ""}
     call.state, call.concluded_on = State.CONCLUDED, call.concluded_on or call.jurisdiction.day_of(at)

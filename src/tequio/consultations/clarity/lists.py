@@ -8,12 +8,14 @@ from django.utils.translation import gettext_lazy as _
 from tequio.consultations.clarity import queries
 from tequio.consultations.clarity.models import ClaritySurvey
 from tequio.consultations.clarity.vocab import NAMES, Quality
+from tequio.kit.figures import write_amount
 from tequio.people.policies import can_act_in
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, Filter, ForPrograms, Order, PublicList, Urn
-from tequio.web.templatetags.tequio import percent
+from tequio.web.ranges import list_bound_columns
 from tequio.web.ways import Link, Way
 
 _ENDS = {"low": _("lowest possible percentage of yes"), "high": _("highest possible percentage of yes")}
+_COUNTS = _("By answer, channel and quarter, rounded to multiples of rounded_to; null is that many or fewer")
 
 
 def _indicator_column(quality: Quality) -> Column:
@@ -21,7 +23,7 @@ def _indicator_column(quality: Quality) -> Column:
         return queries.tell_indicator(survey, quality)
 
     def show_percent(survey: ClaritySurvey) -> str:
-        return percent(queries.bound_indicator(survey, quality))
+        return queries.say_indicator(survey, quality)
 
     meaning = _("Of a hundred readers, those who said yes; empty where they are few, or the rounding leaves it unsure")
     return Column(quality.value, NAMES[quality], int | None, read_percent, show_percent, meaning)
@@ -54,10 +56,14 @@ CLARITY_SURVEYS = PublicList(
         ),
         Column("institution", _("Institution (urn)"), value=lambda one: one.institution.urn, where=API),
         Column("address", _("Where it is read"), where=DATA),
-        Column("readers", _("Answers counted"), int),
+        Column("readers", _("Answers counted"), int, where=DATA),
+        Column("people", _("Answers"), cell=lambda one: write_amount(queries.bound_readers(one)), where=PAGE),
         *map(_indicator_column, Quality),
         Column("is_open", _("It takes answers"), bool),
         *(_bound_column(quality, end) for quality in Quality for end in _ENDS),
+        *list_bound_columns("answers", _("Answers"), queries.bound_readers, DATA),
+        Column("rounded_to", _("Step of the rounding"), int, lambda one: one.ruled_least, where=DATA),
+        Column("counts", _COUNTS, dict[str, int | None], queries.tell_counts, where=API),
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("title", "institution__name", "institution__short_name"),

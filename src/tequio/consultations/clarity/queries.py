@@ -9,8 +9,9 @@ from typing import Any
 from django.db.models import QuerySet
 
 from tequio.consultations.clarity.models import ClaritySurvey
-from tequio.consultations.clarity.vocab import Quality, Rating
-from tequio.kit.bounds import Bounds, bound_count, bound_shares
+from tequio.consultations.clarity.vocab import Channel, Quality, Rating
+from tequio.kit.bounds import Bounds, bound_count, bound_floor, bound_shares
+from tequio.kit.figures import write_amount, write_part, write_percent
 from tequio.kit.suppression import round_count
 from tequio.kit.urn import parse
 from tequio.people.vocab import Publicity
@@ -28,6 +29,7 @@ class Quarter:
     readers: int
     percent: int | None  # only where its bounds leave no doubt
     bounds: Bounds | None = None
+    people: Bounds | None = None  # what `readers` stands for
 
 
 def all_surveys() -> QuerySet[ClaritySurvey]:
@@ -43,6 +45,26 @@ def listed_surveys() -> QuerySet[ClaritySurvey]:
 def tell_count(survey: Any, name: str) -> int | None:
     """Return a sum of one of `all_surveys()` as it may be told: rounded, and None if it is small."""
     return round_count(survey.told.get(name, 0), survey.salt, name, survey.ruled_least)
+
+
+def tell_counts(survey: Any) -> dict[str, int | None]:
+    """Return the rounded sums that its page rests on, by their names; a quarter of few readers is not named."""
+    names = [f"{quality}:{one}" for quality in Quality for one in Rating] + [f"channel:{one}" for one in Channel]
+    names += [f"{name}:{one.year}-{one.number}" for one in list_quarters(survey) for name in ("quarter", "plain")]
+    return {name: tell_count(survey, name) for name in names}
+
+
+def bound_readers(survey: Any) -> Bounds:
+    """Return how many answered: less than a step of them wait to be counted."""
+    return bound_floor(survey.readers, survey.ruled_least)
+
+
+def say_indicator(survey: Any, quality: Quality) -> str:
+    """Say how many said yes to one question: their share, or else their count among the readers who are counted."""
+    if (share := bound_indicator(survey, quality)) and share.if_narrow:
+        return write_percent(share)
+    people = bound_count(tell_count(survey, f"{quality}:{Rating.YES}"), survey.ruled_least, total=survey.readers)
+    return write_part(people, survey.readers) if survey.readers else write_amount(None)
 
 
 def bound_indicator(survey: Any, quality: Quality) -> Bounds | None:
@@ -64,7 +86,7 @@ def list_quarters(survey: Any) -> list[Quarter]:
             year, number = map(int, when.split("-"))
             whole = bound_count(readers, survey.ruled_least, total=survey.readers)
             (share,) = bound_shares([tell_count(survey, f"plain:{when}")], whole, survey.ruled_least)
-            found.append(Quarter(year, number, readers, share.percent if share else None, share))
+            found.append(Quarter(year, number, readers, share.percent if share else None, share, whole))
     return found
 
 

@@ -47,8 +47,9 @@ def show_survey(request: Request, public_id: str) -> HttpResponse:
         survey=survey,
         board=CLARITY_SURVEYS.link(request),
         sides=[
-            (vocab.NAMES[one], queries.bound_indicator(survey, one), _draw_sums(survey, one, Rating)) for one in Quality
+            (vocab.NAMES[one], queries.say_indicator(survey, one), _draw_sums(survey, one, Rating)) for one in Quality
         ],
+        crowd=queries.bound_readers(survey),
         channels=_draw_sums(survey, "channel", Channel),
         quarters=queries.list_quarters(survey),
         code=format_html(frame, address, _("Survey of plain language"), vocab.FRAME_HEIGHT),

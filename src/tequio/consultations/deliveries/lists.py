@@ -8,9 +8,13 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.consultations.deliveries import queries
 from tequio.consultations.deliveries.vocab import Outcome
+from tequio.kit.figures import write_amount
 from tequio.people.policies import can_act_in
 from tequio.web.lists import API, DATA, FILES, PAGE, Column, ForPrograms, Order, PublicList, Urn
+from tequio.web.ranges import list_bound_columns
 from tequio.web.ways import Link, Way
+
+_ANSWERED = _("Deliveries with an answer")
 
 
 def _outcome_column(outcome: Outcome) -> Column:
@@ -19,6 +23,9 @@ def _outcome_column(outcome: Outcome) -> Column:
         outcome.label,
         int | None,
         lambda one: queries.tell_outcome(one, outcome),
+        lambda one: write_amount(
+            queries.make_outcome_bars(one)[list(Outcome).index(outcome)].people if one.answered else None
+        ),
         meaning=_("Deliveries with this answer; rounded, and empty where they are few"),
         where=DATA | PAGE if outcome == Outcome.WHOLE else DATA,
     )
@@ -46,9 +53,12 @@ PROGRAMMES = PublicList(
         Column("institution", _("Institution (urn)"), value=lambda one: one.institution.urn, where=API),
         Column("support", _("What each person should have received"), where=DATA),
         Column("deliveries", _("Deliveries stated"), int, lambda one: one.deliveries_stated),
-        Column("answered", _("Answers counted"), int),
+        Column("answered", _("Answers counted"), int, where=DATA),
+        Column("people", _ANSWERED, cell=lambda one: write_amount(queries.bound_answered(one)), where=PAGE),
         *map(_outcome_column, Outcome),
         Column("closes_on", _("Last day to answer"), date),
+        *list_bound_columns("answered", _ANSWERED, queries.bound_answered, DATA),
+        Column("rounded_to", _("Step of the rounding"), int, lambda one: one.ruled_least, where=DATA),
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("title", "support", "institution__name", "institution__short_name"),

@@ -40,13 +40,24 @@ def tell_outcome(programme: Any, outcome: Outcome) -> int | None:
 def make_outcome_bars(programme: Any) -> list[Bar]:
     """Return each outcome with its share of the answers that are counted, whose number is published rounded down."""
     counts, least = ((one.label, tell_outcome(programme, one)) for one in Outcome), programme.ruled_least
-    return make_rounded_bars(counts, least, Bounds(programme.answered, programme.answered + least - 1))
+    return make_rounded_bars(counts, least, _bound_answers(programme, least - 1))
+
+
+def bound_answered(programme: Any) -> Bounds:
+    """Return how many deliveries have an answer: less than a step is rounded off, and as many may wait."""
+    return _bound_answers(programme, 2 * (programme.ruled_least - 1))
+
+
+def _bound_answers(programme: Any, missing: int) -> Bounds:
+    return Bounds(
+        programme.answered, max(min(programme.answered + missing, programme.deliveries_stated), programme.answered)
+    )
 
 
 def bound_rate(programme: Any) -> Bounds | None:
-    """Return what share of the deliveries may have an answer: less than a step is rounded off, and as many may wait."""
-    answers = Bounds(programme.answered, programme.answered + 2 * (programme.ruled_least - 1))
-    return bound_share(answers, bound_count(programme.deliveries_stated)) if programme.answered else None
+    """Return what share of the deliveries may have an answer."""
+    stated = bound_count(programme.deliveries_stated)
+    return bound_share(bound_answered(programme), stated) if programme.answered else None
 
 
 def delivery_by_code(place: Jurisdiction, typed: str) -> Delivery | None:

@@ -48,6 +48,7 @@ def show_programme(request: Request, public_id: str) -> HttpResponse:
         programme=programme,
         board=PROGRAMMES.link(request),
         bars=queries.make_outcome_bars(programme),
+        crowd=queries.bound_answered(programme),
         rate=queries.bound_rate(programme),
         is_open=policies.can_confirm_delivery(request.actor, programme, on=request.jurisdiction.day_of(now())),
         may_keep=policies.can_keep_programme(request.actor, programme),

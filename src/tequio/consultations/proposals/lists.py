@@ -16,7 +16,9 @@ from tequio.consultations.proposals.models import Proposal
 from tequio.consultations.proposals.vocab import Origin, ProposalStanding
 from tequio.contributions.vocab import RULING_WORDS, Kind, Ruling
 from tequio.kit.clock import now
+from tequio.kit.figures import write_amount
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
+from tequio.web.ranges import list_bound_columns
 from tequio.web.ways import Link, Way
 
 
@@ -40,9 +42,7 @@ def say_support(proposal: Proposal) -> Any:
     """Say how many support a proposal, as far as that is told."""
     if proposal.merged_into:
         return _("Its support counts in proposal %(n)s") % {"n": proposal.merged_into.number}
-    if (told := proposal.public_supports) is None:
-        return _("Fewer than %(least)s") % {"least": proposal.least}
-    return _("%(n)s or more") % {"n": f"{told:,}"} if told else "0"
+    return write_amount(proposal.supporters)
 
 
 def _show_standing(proposal: Any) -> list[Any]:
@@ -97,6 +97,7 @@ PROPOSALS = PublicList(
         Column("answer", _("The answer and its reasons"), str, partial(_read_ruling, "text"), where=DATA),
         Column("commitment", _("Commitment it became (urn)"), str | None, partial(_read_urn, "commitment"), where=DATA),
         Column("contribution", _("Contribution (urn)"), Urn, partial(_read_urn, "contribution"), where=API),
+        *list_bound_columns("supports", _("Supports"), lambda one: one.supporters),
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("contribution__text", "organisation__name"),

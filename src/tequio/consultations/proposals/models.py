@@ -12,6 +12,7 @@ from tequio.contributions.models import Contribution
 from tequio.contributions.vocab import State
 from tequio.gatherings.models import Gathering
 from tequio.kit import ids
+from tequio.kit.bounds import Bounds, bound_count, bound_floor
 from tequio.kit.suppression import LEAST
 from tequio.people.models import Institution, Profile
 from tequio.plans.models import Commitment
@@ -99,6 +100,13 @@ class Proposal(models.Model):
         """Its support in whole steps, lest a merging tell the other's; None of a few, or if it counts in another."""
         is_untold = self.merged_into_id or 0 < self.supports < self.least
         return None if is_untold else self.supports // self.least * self.least
+
+    @property
+    def supporters(self) -> Bounds | None:
+        """What `public_supports` stands for; None if they count in another."""
+        if (told := self.public_supports) is None:
+            return None if self.merged_into_id else Bounds(1, self.least - 1)
+        return bound_floor(told, self.least) if told else bound_count(0)
 
 
 class Participant(Profile):

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Sequence
+from dataclasses import replace
 from datetime import date, timedelta
 from typing import Any
 
@@ -21,6 +22,7 @@ from tequio.gatherings import vocab as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.kit import words
 from tequio.kit.actor import Actor
+from tequio.kit.bounds import bound_floor
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import round_count
 from tequio.people.models import Institution, Jurisdiction, Tenure
@@ -126,7 +128,7 @@ def weigh_participants(consultation: Consultation) -> Balance:
 
     place, population = consultation.jurisdiction, consultation.population
     balance = balance_of(heard, place, population, least=least, tell=tell, on=consultation.closes_on)
-    return add_sensitive(balance, consultation.urn, tell=tell)
+    return add_sensitive(replace(balance, crowd=bound_floor(balance.total, least)), consultation.urn, tell=tell)
 
 
 def is_participant(consultation: Consultation, supporter: Sequence[str]) -> bool:

@@ -17,6 +17,7 @@ from tequio.consultations.queries.calls import (
     write_text,
 )
 from tequio.consultations.queries.needs import (
+    bound_mentions,
     count_mentions,
     count_read,
     list_questions,

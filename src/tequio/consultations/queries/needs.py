@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django.db.models import Count, QuerySet
 
 from tequio.consultations.models import Consultation, Need, Quotation, Reading
-from tequio.consultations.queries.turnout import read_public_sums
+from tequio.consultations.queries.turnout import find_step, read_public_sums
 from tequio.consultations.vocab import Mechanism
 from tequio.kit.actor import Actor
+from tequio.kit.bounds import Bounds, bound_count
 from tequio.kit.suppression import round_count
 from tequio.kit.text import fold
 from tequio.questionnaires.models import Answer, Question, Response
@@ -71,11 +72,21 @@ def write_results(call: Consultation) -> dict[str, Any]:
     return {
         "responses": told.counted if told and told.counted >= least else None,
         "on_paper": told.on_paper if told else None,
+        "rounded_to": least,
         "needs": sorted(needs, key=lambda one: (-(one["mentions"] or 0), fold(one["title"]))),
         "is_all_read": call.results["is_all_read"] if before else progress["read"] == progress["written"],
         "conclusions": call.conclusions,
         "decision": call.decision,
     }
+
+
+def bound_mentions(results: Mapping[str, Any], least: int) -> list[tuple[dict[str, Any], Bounds]]:
+    """Return each need of some results with how many can have mentioned it; an option, as its question tells it."""
+    step, totals = find_step(results, least), {Mechanism.CHOSEN.value: results.get("responses")}
+    return [
+        (one, bound_count(one["mentions"], step, total=totals.get(one["mechanism"])))
+        for one in results.get("needs", ())
+    ]
 
 
 def quotations_of(call: Consultation, *, with_drafts: bool = False) -> QuerySet[Quotation]:

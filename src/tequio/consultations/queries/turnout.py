@@ -6,14 +6,15 @@ from collections.abc import Mapping, Sequence
 from copy import copy
 from dataclasses import dataclass
 from fractions import Fraction
+from math import gcd
 from typing import Any
 
 from django.db.models import Count, Q
-from django.utils.translation import gettext as _
 
 from tequio.consultations.models import Consultation
-from tequio.kit.bounds import Bounds
+from tequio.kit.bounds import Bounds, bound_count, bound_floor, bound_steps
 from tequio.kit.cache import cached_in_pages
+from tequio.kit.figures import write_amount
 from tequio.kit.slot import Slot
 from tequio.kit.suppression import LEAST, count_in_steps, round_count
 from tequio.questionnaires.models import Response
@@ -37,6 +38,26 @@ class Turnout:
     is_growing: bool = False
     others: Sequence[Counted] = ()
     least: int = LEAST
+    paper_rounded: int | None = None  # of a closed call, where `on_paper` was cut down to a step of the whole
+
+    @property
+    def people(self) -> Bounds:
+        """How many answered, as `bound_received` tells it of its questionnaire."""
+        if self.is_growing:
+            return bound_steps(self.responses or 0, self.least)
+        return bound_count(self.responses) if self.responses else bound_floor(0, self.least)
+
+    @property
+    def paper_people(self) -> Bounds:
+        """How many of them answered on paper. While they grow, `on_paper` stops at `responses`: they may be all."""
+        most = int(self.people.high)
+        ends = bound_count(self.paper_rounded or self.on_paper, self.least, total=most)
+        return Bounds(ends.low, most) if self.is_growing and self.on_paper == self.responses else ends
+
+    @property
+    def site_people(self) -> Bounds:
+        """How many are left, who answered on the site."""
+        return Bounds(max(self.people.low - self.paper_people.high, 0), self.people.high - self.paper_people.low)
 
     @property
     def on_site(self) -> int | None:
@@ -56,19 +77,26 @@ class Turnout:
     @property
     def in_words(self) -> str:
         """How many answered; nothing of a call without a questionnaire."""
-        if not self.call.questionnaire_id:
-            return ""
-        if self.responses is None:
-            return _("Fewer than %(n)s") % {"n": 2 * self.least if self.is_growing else self.least}
-        return _("More than %(n)s") % {"n": f"{self.responses:,}"} if self.is_growing else f"{self.responses:,}"
+        return write_amount(self.people) if self.call.questionnaire_id else ""
+
+
+def add_people(rows: Sequence[Turnout]) -> Bounds:
+    """Return the answers of some calls together."""
+    asked = [one.people for one in rows if one.call.questionnaire_id]
+    return Bounds(sum(one.low for one in asked), sum(one.high for one in asked))
 
 
 def bound_rate(rows: Sequence[Turnout]) -> Bounds | None:
-    """Return the response rate of those calls that have one. Of a growing one, less than two steps are not counted."""
+    """Return the response rate of those calls that have one."""
     rated = [one for one in rows if one.responses and one.call.invited]
-    counted, invited = sum(one.responses or 0 for one in rated), sum(one.call.invited or 0 for one in rated)
-    waiting = sum(2 * one.least - 1 for one in rated if one.is_growing)
-    return Bounds(Fraction(counted, invited), Fraction(counted + waiting, invited)) if rated else None
+    people, invited = add_people(rated), sum(one.call.invited or 0 for one in rated)
+    return Bounds(Fraction(people.low, invited), Fraction(people.high, invited)) if rated else None
+
+
+def find_step(results: Mapping[str, Any], least: int) -> int:
+    """Return what some published results were rounded to: they keep their counts when the place changes its rule."""
+    common = gcd(results.get("on_paper") or 0, *(one["mentions"] or 0 for one in results.get("needs", ())))
+    return int(results.get("rounded_to") or (common if common % least else least))
 
 
 @cached_in_pages
@@ -83,13 +111,16 @@ def count_turnouts(calls: Sequence[Consultation]) -> list[Turnout]:
     for call in calls:
         more = [line for answer in others for line in answer.get(call.pk, ())]
         if call.is_concluded or not (survey := call.questionnaire):
-            found.append(Turnout(call, call.results.get("responses"), call.results.get("on_paper"), False, more, least))
+            step = find_step(call.results, least)
+            found.append(Turnout(call, call.results.get("responses"), call.results.get("on_paper"), False, more, step))
             continue
         total, paper = counts.get(survey.pk, (0, 0))
         told = count_in_steps(total, least) if survey.is_open else total
         # Rounded as the questionnaire's own results round it: two roundings of one crowd would tell more than one.
-        on_paper = min(round_count(paper, sums.secret_of(survey), "paper", least) or 0, told // least * least)
-        found.append(Turnout(call, told if told >= least else None, on_paper or None, survey.is_open, more, least))
+        rounded = round_count(paper, sums.secret_of(survey), "paper", least)
+        on_paper, whole = min(rounded or 0, told // least * least) or None, told if told >= least else None
+        closed = rounded if whole and not survey.is_open else None
+        found.append(Turnout(call, whole, on_paper, survey.is_open, more, least, closed))
     return found
 
 

@@ -33,7 +33,7 @@ def test_one_more_proposal_does_not_tell_who_its_author_is(world: Any, at: datet
 
     assert queries.weigh_participants(call) == before
     assert (before.total, {one.count for one in before.sides[0].shares} <= {None, 5, 10}) == (20, True)
-    assert "≈10" in client.get(call.get_absolute_url()).text
+    assert "6 a 14" in client.get(call.get_absolute_url()).text
 
 
 @pytest.mark.slow
@@ -49,7 +49,7 @@ def test_a_merging_does_not_tell_the_few_who_supported_the_other(world: Any, at:
         readings.append([(one["number"], one["supports"]) for one in rows])
 
     assert readings == [[(1, 5), (3, 5), (2, None)]] * 3
-    assert "5 o más" in client.get(kept.get_absolute_url()).text
+    assert "5 a 9" in client.get(kept.get_absolute_url()).text
 
 
 @pytest.mark.slow

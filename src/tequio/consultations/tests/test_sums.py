@@ -92,8 +92,8 @@ def test_a_quarter_or_an_answer_of_few_readers_is_not_told() -> None:
     survey = ClaritySurvey(told=told)
     survey.ruled_least = 10
     assert surveys.list_quarters(survey) == [
-        surveys.Quarter(2023, 4, 20, None),
-        surveys.Quarter(2024, 1, 30, None, Bounds(Fraction(11, 39), 1)),
+        surveys.Quarter(2023, 4, 20, None, None, Bounds(11, 29)),
+        surveys.Quarter(2024, 1, 30, None, Bounds(Fraction(11, 39), 1), Bounds(21, 39)),
     ]
     assert surveys.bound_indicator(survey, "clear") is None
 

@@ -70,7 +70,7 @@ def test_supports_are_told_and_ordered_in_whole_steps(here: Any, at: datetime) -
 
     assert read() == [(5, 5), (9, 5), (1, None), (4, None), (0, 0)]
     with translation.override("en"):
-        assert [lists.say_support(one) for one in made[::2]] == ["0", "Fewer than 5", "5 or more"]
+        assert [lists.say_support(one) for one in made[::2]] == ["0", "1 to 4", "5 to 9"]
     Rules.objects.create(jurisdiction=here.jurisdiction, least=6)
     assert read() == [(9, 6), (1, None), (4, None), (5, None), (0, 0)]
     assert next(iter(lists.PROPOSALS.find(here.jurisdiction))) == made[-1]

@@ -42,7 +42,7 @@ def test_answers_are_counted_a_step_behind_until_the_questionnaire_closes(here: 
     put(call, state="concluded", results=results)
     assert count()[:2] == (27, 10)
     worlds.published(here, at, invited=9)
-    assert [figure for figure, _words in lists.TURNOUT.figures(here.jurisdiction)] == ["1 / 2", "27", "68\xa0%"]
+    assert [figure for figure, _words in lists.TURNOUT.figures(here.jurisdiction)] == ["1 de 2", "27", "68\xa0%"]
 
 
 def test_a_rate_is_of_the_calls_that_know_both_of_its_numbers() -> None:
@@ -58,8 +58,8 @@ def test_a_rate_is_of_the_calls_that_know_both_of_its_numbers() -> None:
     assert [one.read_value(growing) for one in lists.TURNOUT.columns if one.name.startswith("rate")] == [None, 25, 48]
     with translation.override("en"):
         words = [one.in_words for one in (growing, done, unknown, turnout(), turnout(is_growing=True))]
-        assert words == ["More than 10", "25", "", "Fewer than 5", "Fewer than 10"]
-        assert lists.say_channels(done) == ["On the site: ≈15", "On paper: ≈10", "Foro: 7"]
+        assert words == ["10 to 19", "25", "", "4 or fewer", "9 or fewer"]
+        assert lists.say_channels(done) == ["On the site: 11 to 19", "On paper: 6 to 14", "Foro: 7"]
 
 
 def test_five_answers_are_told_against_the_population_of_the_call(here: Any, at: datetime) -> None:

@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import replace
 from datetime import datetime
-from math import gcd
 from typing import Any
 
 from django.http import Http404, HttpResponse
@@ -24,7 +23,7 @@ from tequio.kit.text import matches_search
 from tequio.people.queries import Request
 from tequio.questionnaires import queries as asked
 from tequio.record import queries as record
-from tequio.web.bars import Bar, make_rounded_bars
+from tequio.web.bars import Bar, make_people_bars
 from tequio.web.downloads import answer_file
 from tequio.web.page import canonical, page
 from tequio.web.views.lists import hand_over_rows, show_list
@@ -150,8 +149,6 @@ def _tell_ways(call: Consultation, at: datetime) -> dict[str, Any]:
 
 
 def _draw_needs(results: Mapping[str, Any], turnout: queries.Turnout | None) -> list[Bar]:
-    needs = results.get("needs", ())
-    least, common = turnout.least if turnout else LEAST, gcd(*(one["mentions"] or 0 for one in needs))
-    # Published results keep their counts when the place changes its rounding.
-    bars = make_rounded_bars(((one["title"], one["mentions"]) for one in needs), common if common % least else least)
-    return [replace(bar, note=Mechanism(one["mechanism"]).label) for bar, one in zip(bars, needs, strict=True)]
+    needs = queries.bound_mentions(results, turnout.least if turnout else LEAST)
+    bars = make_people_bars((one["title"], one["mentions"], people) for one, people in needs)
+    return [replace(bar, note=Mechanism(one["mechanism"]).label) for bar, (one, _) in zip(bars, needs, strict=True)]

@@ -24,7 +24,7 @@ CANDIDATES = list_briefs(
     Candidate,
     Column("verdict", _("Decision"), CandidateVerdict),
     Column("action", _("What is to be done, or why nothing")),
-    Column("weight", _("Weight"), Decimal, cell=lambda one: f"{one.weighing.mark}{one.weight}"),
+    Column("weight", _("Weight"), Decimal),
     Column("judged_on", _("Day of its figures"), date),
     Column("arithmetic", _("How it was weighed"), list[str], _write_arithmetic, where=FILES),
     Column("matched", _("Words that matched"), list[str], where=DATA),

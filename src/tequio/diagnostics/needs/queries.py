@@ -10,7 +10,7 @@ from django.db.models import QuerySet
 
 from tequio.catalogue.inventory.queries import published_lines, shown_wants
 from tequio.catalogue.inventory.vocab import Outcome
-from tequio.consultations.queries import public_consultations
+from tequio.consultations.queries import bound_mentions, public_consultations
 from tequio.diagnostics.models import Diagnosis
 from tequio.diagnostics.needs.models import Candidate, NeedRules
 from tequio.diagnostics.needs.verdict import Signal
@@ -18,6 +18,7 @@ from tequio.diagnostics.needs.vocab import DEFAULT_WEIGHTS, CandidateVerdict, Si
 from tequio.diagnostics.queries.briefs import standing_briefs
 from tequio.diagnostics.requests.queries import rank_topics
 from tequio.diagnostics.vocab import DiagnosisState
+from tequio.kit.bounds import Bounds
 from tequio.kit.canonical import hash_text
 from tequio.kit.listening import heard_topics
 from tequio.kit.part import keep_used
@@ -76,13 +77,19 @@ def pledged_in(place: Jurisdiction) -> QuerySet[Any]:
 def _read_sources(place: Jurisdiction) -> Iterator[Iterable[Signal]]:
     """Yield the topics of each source whose counts can be held against each other."""
     yield [
-        Signal(one.name, SignalKind.REQUESTS, one.name, one.count, one.url, words=" ".join(one.words))
+        _add_ends(
+            Signal(one.name, SignalKind.REQUESTS, one.name, one.count, one.url, words=" ".join(one.words)), one.people
+        )
         for one in rank_topics(place)
     ]
+    least = rules_of(place).least
     for call in public_consultations().filter(jurisdiction=place):
-        url, needs = call.get_absolute_url(), call.results.get("needs", ())
+        url = call.get_absolute_url()
         yield [
-            Signal(one["id"], SignalKind.CONSULTATION, one["title"], one["mentions"], url, call.title) for one in needs
+            _add_ends(
+                Signal(one["id"], SignalKind.CONSULTATION, one["title"], one["mentions"], url, call.title), people
+            )
+            for one, people in bound_mentions(call.results, least)
         ]
     for study in published_diagnoses(place):
         url = study.get_absolute_url()
@@ -91,7 +98,6 @@ def _read_sources(place: Jurisdiction) -> Iterator[Iterable[Signal]]:
             Signal(study.public_id + one["label"], SignalKind.DIAGNOSIS, one["label"], one["count"], url, study.title)
             for one in rows
         ]
-    least = rules_of(place).least
     yield [
         Signal(
             one.public_id,
@@ -103,4 +109,14 @@ def _read_sources(place: Jurisdiction) -> Iterator[Iterable[Signal]]:
         for one in shown_wants().filter(jurisdiction=place).exclude(standing=Outcome.OPENED)
     ]
     for heard in heard_topics.ask(place.pk):
-        yield [Signal(one.name, SignalKind.LISTENING, one.name, one.messages, one.url) for one in heard]
+        yield [
+            _add_ends(
+                Signal(one.name, SignalKind.LISTENING, one.name, one.messages, one.url),
+                one.people,
+            )
+            for one in heard
+        ]
+
+
+def _add_ends(signal: Signal, people: Bounds | None) -> Signal:
+    return replace(signal, low=int(people.low), high=int(people.high)) if people else signal

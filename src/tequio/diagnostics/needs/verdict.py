@@ -4,11 +4,12 @@ from __future__ import annotations
 
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, replace
+from dataclasses import dataclass, field, replace
 from decimal import ROUND_HALF_UP, Decimal
 from functools import cached_property
 
 from tequio.diagnostics.needs.vocab import COMMON, MOST_SIGNALS, ROUNDED, SignalKind
+from tequio.kit.bounds import Bounds
 from tequio.kit.words import EMPTY, as_written, root
 
 _COMMON = frozenset(map(root, COMMON.split()))
@@ -27,6 +28,12 @@ class Signal:
     origin: str = ""
     most: int = 0
     words: str = ""  # others by which its page knows it
+    low: int | None = field(default=None, compare=False)  # of a rounded count: the ends that its page gives
+    high: int | None = field(default=None, compare=False)
+
+    @property
+    def people(self) -> Bounds | None:
+        return None if self.low is None or self.high is None else Bounds(self.low, self.high)
 
     @cached_property
     def roots(self) -> dict[str, str]:
@@ -60,7 +67,7 @@ class Term:
 
     @property
     def arithmetic(self) -> str:
-        """The line written out. What comes from rounded counts is no equality."""
+        """The line as files have it. What comes from rounded counts is no equality."""
         about = "≈" if self.signal.is_rounded else ""
         return f"{self.weight} × {about}{self.signal.count} ÷ {about}{self.signal.most} {about or '='} {self.points}"
 

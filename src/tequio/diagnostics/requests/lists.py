@@ -66,7 +66,7 @@ _WHOSE = (
     *_DAYS,
     Column("addressee", _("Institution"), meaning=_("The one that was asked, or all together: do not add both")),
 )
-_ROUNDED = _("Rounded to the nearest five; very small figures are not shown")
+_ROUNDED = _("Less than five from the true count; five or fewer are not shown")
 _TITLES = {"temas": _("What people ask for most"), "carga": _("Load of requests")}
 _TABLES = {
     "temas": (

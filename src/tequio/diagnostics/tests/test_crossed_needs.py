@@ -60,7 +60,12 @@ def test_five_kinds_of_sources_make_one_need_with_its_arithmetic(world, at, desk
     first, *others = page.context["groups"]
     assert (len(first.terms), first.matched) == (5, ["sueldo"])
     assert [one.title for one in others] == ["Becas", "Obras", "Agua", "Baches"]
-    for words in ("30 × ≈30 ÷ ≈60 ≈ 15.0", "20 × 1 ÷ 3 = 6.7", "30.0 + 15.0 + 10.0 + 6.7 + 2.5 ≈ <strong>64.2"):
+    for words in (
+        "30 × 30 ÷ 60 = 15.0",
+        "Conteo real: 26 a 34",
+        "20 × 1 ÷ 3 = 6.7",
+        "30.0 + 15.0 + 10.0 + 6.7 + 2.5 = <strong>64.2",
+    ):
         assert words in " ".join(page.text.split())
 
 

@@ -142,7 +142,7 @@ def test_a_report_tells_no_small_count_and_changes_only_with_a_reason(
         Client().get(f"{url}temas.csv").text.splitlines()[1].endswith("2023-12-31,Todas las instituciones,1,Becas,35")
     )
     own = html.fromstring(Client().get(page, {"institucion": world.institutions.participation.public_id}).text)
-    assert own.xpath("string(//*[@class='bars']//td)") == "≈25"
+    assert own.xpath("string(//*[@class='bars']//td)") == "21 a 25"
     actions.WORKFLOW.withdraw(item=report, reason="Se repite.", **world.by)
     assert rank_topics(place) == []
 

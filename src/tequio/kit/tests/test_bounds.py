@@ -61,3 +61,9 @@ def test_and_that_of_a_mean_is_no_wider_than_it_must_be() -> None:
     found = bound_mean({1: bound_count(None, 5), 2: bound_count(10, 5), 3: bound_count(5, 5)}, Bounds(16, 20))
 
     assert found == Bounds(min(means), max(means))
+
+
+def test_a_share_that_may_be_almost_anything_says_nothing() -> None:
+    half, more = Bounds(Fraction(1, 2), 1), Bounds(Fraction(49, 100), 1)
+
+    assert (half.if_narrow, more.if_narrow) == (half, None)

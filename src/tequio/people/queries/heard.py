@@ -43,6 +43,7 @@ class Share:
     percent: int | None
     expected: int | None
     bounds: Bounds | None = None
+    people: Bounds | None = None  # what a rounded count stands for
 
 
 @dataclass(frozen=True)
@@ -58,6 +59,7 @@ class Side:
     unsaid: int | None
     asked: int = 0
     is_rounded: bool = False
+    unsaid_people: Bounds | None = None
 
     @property
     def is_compared(self) -> bool:
@@ -88,6 +90,7 @@ class Balance:
     population: Population | None
     least: int
     is_rounded: bool
+    crowd: Bounds | None = None  # all who took part, where the newest are not in the `total` yet
 
     @property
     def has_rounded(self) -> bool:
@@ -183,7 +186,11 @@ def _weigh_side(
     whole = Bounds(total - left_out.high, total - left_out.low)
     parts = bound_shares([told[code] for code in labels], whole, least if tell else 1)
     shares = _list_shares(trait, labels, told, parts, population, is_rounded=tell is not None)
-    return Side(trait.value, str(trait.label), shares, unsaid, is_rounded=tell is not None)
+    side = Side(trait.value, str(trait.label), shares, unsaid)
+    if not tell:
+        return side
+    shares = [replace(one, people=bound_count(one.count, least, total=total)) for one in shares]
+    return replace(side, shares=shares, is_rounded=True, unsaid_people=bound_count(unsaid, least, total=total))
 
 
 def weigh_overlapping(
@@ -203,7 +210,10 @@ def weigh_overlapping(
         # "Nobody" would mark the options that have few, and "everybody" tells it of each.
         told[code] = count if count and count < total else None
     parts = bound_shares(list(told.values()), bound_count(total), least if tell else 1, may_overlap=True)
-    return _list_shares(trait, labels, told, parts, population, is_rounded=tell is not None)
+    shares = _list_shares(trait, labels, told, parts, population, is_rounded=tell is not None)
+    return [
+        replace(one, people=bound_count(one.count, least, total=total)) if tell and one.count else one for one in shares
+    ]
 
 
 def _list_shares(

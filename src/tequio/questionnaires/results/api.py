@@ -24,6 +24,8 @@ class ResultCellOut(Schema):
     label: str = Field(description="Its words")
     former_labels: list[str] = Field(description="Its other words in earlier versions, whose answers it counts too")
     count: int | None = Field(description="How many gave it, or put it first in a ranking; null where it is withheld")
+    count_low: int = Field(description="The fewest that they can be")
+    count_high: int = Field(description="The most that they can be")
     mean_place: Decimal | None = Field(description="In a ranking; whoever left it out put it last. Null if rounded")
     mean_place_low: Decimal | None = Field(description="The best that it can be, where counts are rounded")
     mean_place_high: Decimal | None = Field(description="The worst that it can be, where counts are rounded")
@@ -56,6 +58,8 @@ class ResultsOut(Schema):
 
     questionnaire: str = Field(description="Of which questionnaire (urn)")
     counted: int = Field(description="How many responses are counted; of people, the newest few may wait")
+    received_low: int = Field(description="The fewest responses that there can be, counted or waiting")
+    received_high: int = Field(description="The most that there can be")
     on_paper: int | None = Field(description="How many of them came on paper; null where that is withheld")
     rounded_to: int = Field(description="Counts are multiples of this, and less than this from the truth; 1 is exact")
     tables: list[ResultTableOut] = Field(description="In the order of the questions")
@@ -70,6 +74,8 @@ def results(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     return {
         "questionnaire": asked.urn,
         "counted": told.counted,
+        "received_low": told.crowd.low if told.crowd else told.counted,
+        "received_high": told.crowd.high if told.crowd else told.counted,
         "on_paper": told.on_paper,
         "rounded_to": 1 if told.is_exact else told.least,
         "tables": [_describe_table(one) for one in told.tables],

@@ -61,12 +61,21 @@ RESULT_FIELDS = (
     column("former_answer", "text", "Cómo decía la respuesta en versiones anteriores", "How the answer read before"),
     column("former_row", "text", "Cómo decía el renglón en versiones anteriores", "How the row read before"),
     column("former_question", "text", "Cómo decía la pregunta en versiones anteriores", "How the question read before"),
+    column("count_low", "integer", "Mínimo posible de quienes la dieron", "The fewest who can have given it"),
+    column("count_high", "integer", "Máximo posible de quienes la dieron", "The most who can have given it"),
+    column(
+        "rounded_to",
+        "integer",
+        "Los conteos son múltiplos de esto y están a menos de esto del real; 1 es exacto",
+        "Counts are multiples of this, and less than this from the truth; 1 is exact",
+    ),
 )
 
 
 def list_results(results: Results) -> Iterator[dict[str, Any]]:
     """Yield records of RESULT_FIELDS; a question without options has one, of how many answered it."""
     whole = {"is_rounded": not results.is_exact, "responses": results.counted, "on_paper": results.on_paper}
+    whole["rounded_to"] = 1 if results.is_exact else results.least
     for table in results.tables if results.counted else ():
         row = dict.fromkeys(one.name for one in RESULT_FIELDS) | whole | _describe_table(table)
         if not table.cells:
@@ -79,6 +88,7 @@ def list_results(results: Results) -> Iterator[dict[str, Any]]:
 def describe_share(cell: Cell) -> dict[str, Any]:
     """Return the per cent and the mean place of an answer, with their ranges, for files and the API."""
     share = {name: cell.share and getattr(cell.share, name) for name in ("percent", "percent_low", "percent_high")}
+    share |= {f"count_{end}": getattr(cell.people, end, None) for end in ("low", "high")}
     low, high = cell.place_bounds.tenths if cell.place_bounds else (None, None)
     return share | {"mean_place": cell.mean_place, "mean_place_low": low, "mean_place_high": high}
 

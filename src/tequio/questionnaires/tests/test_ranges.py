@@ -42,6 +42,9 @@ def test_eleven_of_fifteen_are_not_all(world: SimpleNamespace, at: datetime, cli
     assert ">100 %" not in page
     assert '<td class="r">73 a 100 %</td>' in page
     assert "<b>73 a 100 %</b>" in page  # who was heard
+    assert '<td class="r">11 a 15</td>' in page
+    assert '<td class="r">5 o menos</td>' in page
+    assert "11 a 15 personas" in page
     table, data, book = (client.get(address(version, "results_file", one)) for one in ("csv", "json", "xlsx"))
     api = client.get(reverse("api:results", args=[version.questionnaire.public_id])).json()
     for row in (data.json()["records"][0], api["tables"][0]["cells"][0]):

@@ -61,7 +61,7 @@ def test_overdue_answers_failed_sessions_and_small_crowds(world: SimpleNamespace
         "5 people came",
         "",
     ]
-    for counts, said in (((4,), ""), ((5, 6), "11"), ((4, 5), "More than 5")):
+    for counts, said in (((4,), ""), ((5, 6), "11"), ((4, 5), "6 to 9")):
         assert Happenings((), [Happening(TODAY, "", "", count=n) for n in counts], (), (), (), (), 5).attendance == said
 
 

@@ -161,7 +161,7 @@ def test_small_counts_of_people_and_parts_that_are_not_used_stay_out(world: Simp
     meeting.session(world, at, title="Borrador que nadie ve")
 
     told = say(read("/nl/anuario/2023/"), "//*[@id='encuentros']")
-    assert "Attendance in all: More than 10." in told
+    assert "Attendance in all: 11 to 14." in told
     assert "3 people" not in told
     assert "Borrador" not in told
 

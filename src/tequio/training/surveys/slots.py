@@ -11,6 +11,7 @@ from tequio.gatherings.queries import REPORT, Panel
 from tequio.jobs.queries import Appointment, timetables
 from tequio.jobs.vocab import every
 from tequio.kit.actor import Actor
+from tequio.kit.figures import write_amount
 from tequio.paper.writing import Block, Heading, Paragraph, Table
 from tequio.questionnaires.queries import owners, reserved
 from tequio.questionnaires.results.queries import results_of
@@ -50,11 +51,13 @@ def report_survey(workshop: Workshop) -> list[Block]:
     rows = tuple(
         (table.row or table.text, "\n".join(told))
         for table in results.tables
-        if (told := [f"{one.label}: ≈{one.count}" for one in table.cells if one.count])
+        if (told := [f"{one.label}: {write_amount(one.people)}" for one in table.cells if one.count])
     )
-    note = _("%(n)s anonymous responses. Counts are rounded, and small ones left out: %(address)s")
+    note = _("%(n)s anonymous responses. Counts are ranges, and small ones left out: %(address)s")
+    batch = _("Answers are counted in batches: the results are of the first %(n)s.") % {"n": f"{results.counted:,}"}
     return [
         Heading(_("How was the workshop?")),
-        Paragraph(note % {"n": results.counted, "address": settings.BASE_URL + workshop.address("survey")}),
+        Paragraph(note % {"n": write_amount(results.crowd), "address": settings.BASE_URL + workshop.address("survey")}),
+        *([Paragraph(batch)] if results.crowd and results.crowd.high != results.counted else []),
         *([Table((_("Question"), _("Answers")), rows)] if rows else []),
     ]

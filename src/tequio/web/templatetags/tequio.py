@@ -306,7 +306,11 @@ def thousands(value: float | Decimal | None) -> str:
 @register.filter
 def percent(value: Bounds | Fraction | int | str | None) -> str:
     """Write a share (a Fraction, or “1/4”), its Bounds or a whole number as a percentage."""
-    return "" if value is None else figures.write_percent(Fraction(value) if isinstance(value, str) else value)
+    return (
+        ""
+        if value is None or value == ""
+        else figures.write_percent(Fraction(value) if isinstance(value, str) else value)
+    )
 
 
 @register.filter

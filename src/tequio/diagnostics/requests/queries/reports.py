@@ -12,9 +12,11 @@ from django.utils.translation import gettext_lazy as _
 from tequio.diagnostics.requests.models import RequestReport, RequestTally
 from tequio.diagnostics.requests.vocab import ReportState
 from tequio.kit.actor import Actor
+from tequio.kit.bounds import Bounds, bound_count
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.kit.finding import Document, Source
+from tequio.kit.suppression import LEAST
 from tequio.kit.urn import parse
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
@@ -30,6 +32,7 @@ class RankedTopic:
     count: int | None
     url: str
     words: list[str]
+    people: Bounds | None = None  # what its count stands for
 
 
 def every_report() -> QuerySet[RequestReport]:
@@ -67,7 +70,15 @@ def list_ranked(tally: RequestTally) -> list[RankedTopic]:
     """Return every topic of a report, in the order of one of its tallies."""
     words, url = {one["name"]: one["words"] for one in tally.report.topics}, tally.report.get_absolute_url()
     told = dict(tally.ranking)
-    return [RankedTopic(name, told.get(name), url, words[name]) for name in [*told, *sorted(words.keys() - told)]]
+    return [
+        RankedTopic(name, told.get(name), url, words[name], bound_requests(tally, told.get(name)))
+        for name in [*told, *sorted(words.keys() - told)]
+    ]
+
+
+def bound_requests(tally: RequestTally, count: int | None) -> Bounds:
+    """Return what a rounded count of a tally stands for."""
+    return bound_count(count, LEAST, total=tally.received)
 
 
 def describe_figures(report: RequestReport) -> list[dict[str, Any]]:

@@ -53,10 +53,13 @@ def _draw_figures(request: Request, report: RequestReport) -> dict[str, Any]:
     search = forms.RankingSearch(request.GET, tallies)
     bodies.sort(key=lambda one: (-(one.load or 0), -one.received))
     loaded = [(one.institution, one.load) for one in bodies if one.load and one.institution][:_MOST_BESIDE]
+    ranked = ((one.name, one.count) for one in reports.list_ranked(search.chosen))
     return {
         "search": search,
         "tally": search.chosen,
-        "bars": make_rounded_bars(((one.name, one.count) for one in reports.list_ranked(search.chosen)), LEAST),
+        "bars": make_rounded_bars(ranked, LEAST, total=search.chosen.received),
+        "without_topic": reports.bound_requests(search.chosen, search.chosen.without_topic),
+        "personal": reports.bound_requests(search.chosen, search.chosen.personal),
         "loads": [replace(bar, label=bar.label.name, url=bar.label.name_url) for bar in make_bars(loaded)],
         "bodies": bodies,
         "elsewhere": whole.received - sum(one.received for one in bodies),

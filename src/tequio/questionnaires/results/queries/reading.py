@@ -7,18 +7,19 @@ public reads rounded counts (`kit.suppression.round_count`) of a crowd that chan
 from __future__ import annotations
 
 from copy import copy
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from datetime import date, datetime
 from functools import partial
 
 from django.db.models import Count, Max, Min, Q, QuerySet
 
 from tequio.kit.actor import Actor, System
+from tequio.kit.bounds import Bounds, bound_count
 from tequio.kit.suppression import count_in_steps, round_count
 from tequio.people.queries import GROUPS_QUESTION, Balance, Heard, Officer, add_heard, add_sensitive, balance_of
 from tequio.people.vocab import COORDINATION
 from tequio.questionnaires.models import Question, Questionnaire, Response
-from tequio.questionnaires.queries import list_sensitive, rules_of
+from tequio.questionnaires.queries import bound_received, list_sensitive, rules_of
 from tequio.questionnaires.results.models import Snapshot
 from tequio.questionnaires.results.queries.counting import (
     Counts,
@@ -43,6 +44,12 @@ class Results:
     tables: list[Table]
     heard: Heard
     balance: Balance | None
+    crowd: Bounds | None = None  # all who answered, also those who are not `counted` yet
+
+    @property
+    def paper_people(self) -> Bounds:
+        """What `on_paper` stands for."""
+        return bound_count(self.on_paper, 1 if self.is_exact else self.least, total=self.counted)
 
     @property
     def is_empty(self) -> bool:
@@ -75,10 +82,14 @@ def results_of(
     if not is_told(questionnaire, actor) or (responses is not None and not is_exact):
         return None
     snapshot, least = snapshot_of(questionnaire), rules_of(questionnaire.jurisdiction).least
+    crowd = None
     if responses is not None:
         counts = count_responses(questionnaire, standing_responses(questionnaire).filter(pk__in=responses.values("pk")))
+    elif is_exact:
+        counts = _count_all(snapshot)
     else:
-        counts = _count_all(snapshot) if is_exact else advance_snapshot(snapshot, least).shown
+        total, still = _count_standing(snapshot)
+        counts, crowd = _advance(snapshot, least, total, still).shown, bound_received(questionnaire, total, least)
     tell: Teller = _tell_exactly if is_exact else partial(_tell_rounded, secret_of(questionnaire), least)
     heard, balance = add_heard(*filter(None, [counts.get("heard")])), None
     questions, counted = published_questions(questionnaire), counts.get("responses", 0)
@@ -88,7 +99,8 @@ def results_of(
     questions = [one for one in questions if not one.is_sensitive]
     tables = lay_tables(questions, counts.get("questions", {}), tell, is_exact=is_exact, least=least, counted=counted)
     on_paper = tell("paper", counts.get("paper", 0))
-    return Results(questionnaire, counted, on_paper, is_exact, least, tables, heard, balance)
+    balance = balance and replace(balance, crowd=crowd if heard["total"] == counted else None)
+    return Results(questionnaire, counted, on_paper, is_exact, least, tables, heard, balance, crowd)
 
 
 def _weigh_heard(
@@ -129,12 +141,20 @@ def secret_of(questionnaire: Questionnaire) -> str:
 
 def advance_snapshot(snapshot: Snapshot, least: int | None = None) -> Snapshot:
     """Return the sums that the public reads now, unsaved; the same ones until enough responses came or went."""
+    least = least or rules_of(snapshot.questionnaire.jurisdiction).least
+    return _advance(snapshot, least, *_count_standing(snapshot))
+
+
+def _count_standing(snapshot: Snapshot) -> tuple[int, int]:
+    """Count all responses, and those of the stored sums that still stand."""
+    erased, before = snapshot.erased.get("responses", 0), _up_to(snapshot.through_at, snapshot.through_key)
+    found = standing_responses(snapshot.questionnaire).aggregate(every=Count("pk"), before=Count("pk", filter=before))
+    return erased + found["every"], erased + found["before"]
+
+
+def _advance(snapshot: Snapshot, least: int, total: int, still: int) -> Snapshot:
     asked = snapshot.questionnaire
-    least = least or rules_of(asked.jurisdiction).least
-    standing, erased = standing_responses(asked), snapshot.erased.get("responses", 0)
-    before = _up_to(snapshot.through_at, snapshot.through_key)
-    found = standing.aggregate(every=Count("pk"), before=Count("pk", filter=before))
-    total, still = erased + found["every"], erased + found["before"]
+    standing, before = standing_responses(asked), _up_to(snapshot.through_at, snapshot.through_key)
     coming = max((count_in_steps(total, least) if asked.is_open else total) - still, 0)
     moved = abs(still - snapshot.shown.get("responses", 0))
     if coming + moved < least:

@@ -38,6 +38,7 @@ class Cell:
     share: Bounds | None = None  # of those who answered
     former_labels: tuple[str, ...] = ()  # how earlier versions worded it, the newest first
     former_codes: tuple[str, ...] = ()  # of the options that are counted with it
+    people: Bounds | None = None  # what its count stands for
 
     @property
     def note(self) -> str:
@@ -68,6 +69,7 @@ class Table:
     is_exact: bool = True
     former_texts: tuple[str, ...] = ()
     former_rows: tuple[str, ...] = ()
+    people: Bounds | None = None  # what `answered` stands for
 
     @property
     def text_note(self) -> str:
@@ -90,7 +92,7 @@ class Table:
         if self.is_exact:
             bars = make_bars(((one.label, one.count) for one in self.cells), self.answered)
         else:
-            bars = [make_share_bar(one.label, one.count, one.share) for one in self.cells]
+            bars = [make_share_bar(one.label, one.count, one.share, one.people) for one in self.cells]
         return [replace(bar, note=cell.note) for bar, cell in zip(bars, self.cells, strict=True)]
 
 
@@ -136,9 +138,11 @@ def lay_tables(
 
 def _add_bounds(table: Table, question: Question, least: int, counted: int | None) -> Table:
     """Add what follows from the figures that a table publishes. It sees no others."""
+    whole, counts = bound_count(table.answered, least, total=counted), [one.count for one in table.cells]
+    cells = [replace(one, people=bound_count(one.count, least, total=counted)) for one in table.cells]
+    table = replace(table, people=whole, cells=cells)
     if not table.answered:
         return table
-    whole, counts = bound_count(table.answered, least, total=counted), [one.count for one in table.cells]
     shares = bound_shares(counts, whole, least, may_overlap=table.kind == Kind.MULTIPLE)
     cells, mean = [replace(one, share=share) for one, share in zip(table.cells, shares, strict=True)], None
     if not table.is_exact and table.kind == Kind.RANKING:

@@ -22,6 +22,8 @@ from tequio.forum.sessions.vocab import SessionState
 from tequio.gatherings import queries as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.vocab import State
+from tequio.kit.bounds import Bounds
+from tequio.kit.figures import write_amount
 from tequio.kit.part import keep_used
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Publicity
@@ -73,7 +75,8 @@ class Happenings:
         """How often somebody came, as the reports of the gatherings count; small counts are not in the sum."""
         told = sum(one.count for one in self.gatherings if one.count >= self.least)
         if told and told < sum(one.count for one in self.gatherings):
-            return _("More than %(n)s") % {"n": f"{told:,}"}
+            few = sum(one.count < self.least for one in self.gatherings)
+            return write_amount(Bounds(told + 1, told + few * (self.least - 1)))
         return f"{told:,}" if told else ""
 
     @property
