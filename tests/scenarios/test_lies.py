@@ -26,12 +26,13 @@ from tests.house.sources import nobody
 from tests.scenarios import lying
 from tests.scenarios.lies import PLACES, PLANS, PROGRESS, REPORTS, VOICES, Lie
 from tests.scenarios.lies_of_asking import ASKING, DOCUMENTS
+from tests.scenarios.lies_of_figures import FIGURES
 from tests.scenarios.unseen import UNHELD, UNSEEN
 from tests.standing import AT
 
 pytestmark = pytest.mark.slow
 
-NAMED = (*PLACES, *PLANS, *PROGRESS, *REPORTS, *DOCUMENTS, *VOICES, *ASKING)
+NAMED = (*PLACES, *PLANS, *PROGRESS, *REPORTS, *DOCUMENTS, *VOICES, *ASKING, *FIGURES)
 OF_FILES = frozenset({"file", "paper", "cell"})  # making every paper of a site takes half a minute
 EVERYWHERE = frozenset({"id", "urn", "url", "entry"})
 

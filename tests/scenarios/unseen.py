@@ -14,7 +14,6 @@ from tequio.catalogue.reading.exports.rows import provide_file
 from tequio.catalogue.usage.models import Reuse, UseDay
 from tequio.consultations.models import Quotation
 from tequio.drafting.groups.models import FocusGroup
-from tequio.gatherings.registration.models import Seating
 from tequio.kit.reach import Outcome
 from tequio.plans.models import PublicReview, Template, Term
 from tequio.portal import tally
@@ -126,7 +125,6 @@ UNSEEN = (
     Unseen("a proposal cites another session", lambda w: edit(w.proposal, reference="Sesión 99"), _SOURCES),
     Unseen("somebody else taught it", lambda w: edit(w.learned, source="Un libro"), _SOURCES),
     Unseen("it went better", lambda w: edit(one(Standing, milestone=w.undone), note="Va mejor."), _EVIDENCE),
-    Unseen("it was seen to earlier", lambda w: edit(w.lesson, settled_on=date(2023, 1, 1)), _SOURCES),
     Unseen("a post is called otherwise", lambda w: edit(w.merge.kept_post, title="Otra"), _DIRECTORIES),
     Unseen("an office is called otherwise", lambda w: edit(w.coordination.office, title="Otra"), _DIRECTORIES),
     Unseen(
@@ -139,7 +137,6 @@ UNSEEN = (
     Unseen("an organisation does something else", lambda w: edit(w.organisation, about="Otra cosa"), _DIRECTORIES),
     Unseen("another organisation joined", lambda w: edit(w.approach, name="Otro colectivo"), _DIRECTORIES),
     Unseen("an open period is called otherwise", lambda w: edit(w.period, name="Otro"), _PERIODS),
-    Unseen("the report of an open period is another", lambda w: edit(w.report, summary="Ya está."), _PERIODS),
     Unseen("a questionnaire has another purpose", lambda w: edit(w.questionnaire, purpose="Otro"), _QUESTIONNAIRES),
     Unseen("a format is due later", lambda w: edit(w.filled, due_on=date(2030, 1, 1)), _QUESTIONNAIRES),
     Unseen("a filled format is of another period", lambda w: edit(w.filled, label="Otro"), _QUESTIONNAIRES),
@@ -155,10 +152,9 @@ UNSEEN = (
     Unseen("more people support a proposal", lambda w: edit(w.offered, supports=900), _TAKING_PART),
     Unseen("one more institution answered", lambda w: edit(w.recipient, answered_on=w.at.date()), _TAKING_PART),
     Unseen("somebody said something else", lambda w: edit(one(Quotation), text="Todo va bien"), _TAKING_PART),
-    Unseen("a forum had more places", lambda w: edit(one(Seating), places=900), _TAKING_PART),
     Unseen("a commitment comes from no table", lambda w: drop(w.table_origin), _TAKING_PART),
+    Unseen("a group concluded otherwise", lambda w: edit(one(FocusGroup), notes="Todo bien."), _GROUPS),
     Unseen("a ranking went for another reason", lambda w: edit(w.ranking_withdrawn, reason="Nada."), _TAKING_PART),
-    Unseen("more people came to a group", lambda w: edit(one(FocusGroup), participants=[["Prensa", 90]]), _GROUPS),
     Unseen(
         "something was published again for another reason",
         lambda w: edit(w.sheet.publications.get(number=1), reason="Porque sí."),
@@ -192,7 +188,6 @@ UNSEEN = (
     Unseen("more people downloaded it", lambda w: edit(one(UseDay), downloads=9000), _AROUND_DATA),
     Unseen("nobody supports a request", lambda w: drop(one(Support)), _AROUND_DATA),
     Unseen("a reuse is another", lambda w: edit(one(Reuse, accepted_at=w.at), title="Todo va bien"), _AROUND_DATA),
-    Unseen("data were asked for later", lambda w: edit(w.want, created_at=w.at + timedelta(days=9)), _AROUND_DATA),
     Unseen("a step asks less", lambda w: edit(w.route_step, criteria="Nada."), _AROUND_DATA),
     Unseen("a dataset went for another reason", lambda w: edit(w.dataset_withdrawn, reason="Nada."), _AROUND_DATA),
     Unseen("a line went for another reason", lambda w: edit(w.need_withdrawn, reason="Nada."), _AROUND_DATA),
@@ -224,6 +219,7 @@ UNHELD = {
     "milestones": {"is_late is_late_unreported responsible status_name": _DERIVED},
     "moves": {"days first_ends_on": _DERIVED},
     "networks": {"results": _DERIVED},
+    "observed-sites": {"name": _WATCHING},
     "occasions": {"kind on precision state": _DERIVED},
     "organisations": {"about framework groups is_interested name topics website": _DIRECTORIES},
     "periods": {"closes_on name opens_on": _PERIODS, "snapshot_url": _DERIVED},
@@ -244,7 +240,7 @@ UNHELD = {
     "responses": {"answers": _DERIVED},
     "reviews": {"opens_on": _DERIVED},
     "versions": {"kind text_url": _DERIVED},
-    "wants": {"asked_on": _AROUND_DATA, "purpose standing title": _DERIVED},
+    "wants": {"purpose standing title": _DERIVED},
     "withdrawn-reports": {"is_taken_back": _DERIVED},  # a later version was published
     "workshops": {  # the texts of its gathering and its cycle
         "convener jurisdiction men on other precision presence state title unsaid venue women": _DERIVED,

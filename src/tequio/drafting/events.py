@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.drafting.vocab import Phase
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn
-from tequio.kit.shown import Plus, Shown, Text, at, just
+from tequio.kit.shown import Keyed, Plus, Shown, Text, at, just
 from tequio.kit.topic import Topic
 
 _DETAILS = Text(
@@ -62,7 +62,15 @@ class DraftIssued(Fact):
     name = "drafting.draft-issued"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s issued draft %(number)s of a document.")
-    shown = (Shown("documents", is_listed=True, says={"drafts": "number", "phase": "phase"}, text=_DETAILS), _DRAFT)
+    shown = (
+        Shown(
+            "documents",
+            is_listed=True,
+            says={"drafts": "number", "phase": "phase", "focus_groups": just(Keyed())},
+            text=_DETAILS,
+        ),
+        _DRAFT,
+    )
 
     draft: str
     number: int

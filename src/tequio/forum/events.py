@@ -6,7 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn
-from tequio.kit.shown import Part, Shown, Text
+from tequio.kit.shown import Keyed, Part, Shown, Text, just
 from tequio.kit.topic import Topic
 
 _OF_BODY = (
@@ -53,7 +53,13 @@ _MEMBERS = Part(
     },
 )
 _SHOWN = (
-    Shown("bodies", is_listed=True, under="", text=Text(says={name: name for name in _OF_BODY}, parts=(_MEMBERS,))),
+    Shown(
+        "bodies",
+        is_listed=True,
+        under="",
+        says={"justifications": just(Keyed())},  # none, until a fact tells one
+        text=Text(says={name: name for name in _OF_BODY}, parts=(_MEMBERS,)),
+    ),
 )
 
 

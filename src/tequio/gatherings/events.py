@@ -11,7 +11,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.gatherings.vocab import COUNTS
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn, show_heir
-from tequio.kit.shown import SUBJECT, UNSAID, Part, Plus, Shown, Text, just
+from tequio.kit.shown import SUBJECT, UNSAID, Part, Plus, Shown, Text, day, just
 from tequio.kit.topic import Topic
 
 _LESSON = {"urn": "lesson"}
@@ -239,7 +239,7 @@ class RecommendationSettled(Fact):
     name = "gatherings.recommendation-settled"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s reported what was done about a recommendation.")
-    shown = (Shown("lessons", key=_LESSON, says={"settled_on": just(UNSAID)}, cites={"outcome": "text"}),)
+    shown = (Shown("lessons", key=_LESSON, says={"settled_on": day}, cites={"outcome": "text"}),)
 
     lesson: str
     text: str

@@ -32,15 +32,36 @@ UNSAID, UNCHANGED, SUBJECT = Mark.UNSAID, Mark.UNCHANGED, Mark.SUBJECT
 class Plus(int):
     """So many more than before."""
 
+    def add_to(self, before: Any) -> int:
+        """Return what is so afterwards."""
+        return int(before or 0) + int(self)
+
 
 class AtLeast(Decimal):
     """What was said before, or this if it is more."""
+
+    def add_to(self, before: Any) -> str:
+        """Return what is so afterwards."""
+        return str(max(Decimal(before or 0), self))
+
+
+class Keyed(dict[str, Any]):
+    """The object that was said before, with these keys set, or without them where their value is None."""
+
+    def add_to(self, before: Any) -> dict[str, Any]:
+        """Return what is so afterwards."""
+        return {key: value for key, value in {**(before or {}), **self}.items() if value is not None}
 
 
 class First(str):
     """What was said before, or this if nothing was."""
 
 
+class DayOf(str):
+    """An instant, of which the field is the day: in any time zone, since the record may not say the place's."""
+
+
+Addition = Plus | AtLeast | Keyed
 # A field of the fact's data, or what is computed from the whole entry.
 Source = str | Mark | Plus | AtLeast | First | Callable[[Body], Any]
 Sources = Mapping[str, Source]
@@ -158,6 +179,11 @@ NOWHERE = ""
 def at(body: Body) -> Any:
     """Return the instant that a fact claims."""
     return body["at"]
+
+
+def day(body: Body) -> Any:
+    """Return the day of the instant that a fact claims."""
+    return DayOf(body["at"])
 
 
 def actor(body: Body) -> Any:

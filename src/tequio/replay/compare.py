@@ -20,7 +20,7 @@ from tequio.replay.fold import DISCLOSED, Book, Fold, Thing, Way, Word, key_of, 
 from tequio.replay.papers import shows_words
 from tequio.replay.promises import UNREPORTED
 from tequio.replay.site import API, Site
-from tequio.replay.values import canonical_text, cited_hash, dig, find_difference, value_text
+from tequio.replay.values import canonical_text, cited_hash, dig, find_difference, list_days, value_text
 from tequio.replay.words import name_row
 from tequio.tlog.entry import Disclosure, digest_of
 from tequio.tlog.note import Malformed
@@ -302,7 +302,7 @@ class Comparison:
         for paper in text.papers:
             address = self._address(paper.at, item)
             self.told.papers.append(Download(address, thing, words=paper.holds(body), index=thing.since))
-        for file in text.files if item.get("is_shown") else ():
+        for file in text.files if item.get("is_shown", True) else ():
             if cited := file.sha256(body):
                 at, table = self._address(file.at, item), self._address(file.rows_of, item)
                 self.told.files.append(Download(at, thing, sha256=cited, index=thing.since, rows_of=table))
@@ -355,6 +355,8 @@ class Comparison:
 
 def holds(word: Word, value: Any) -> bool:
     """Tell whether a value is what the record says."""
+    if word.way == Way.DAY:
+        return value in list_days(word.value)
     return canonical_text(cited_hash(value) if word.is_hash else value) == canonical_text(word.value)
 
 

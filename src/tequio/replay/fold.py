@@ -16,13 +16,12 @@ import sqlite3
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass
-from decimal import Decimal
 from enum import IntEnum
 from pathlib import Path
 from types import TracebackType
 from typing import Any
 
-from tequio.kit.shown import UNCHANGED, UNSAID, AtLeast, Body, First, Part, Plus, Shown, Source, Text, read_source
+from tequio.kit.shown import UNCHANGED, UNSAID, Addition, Body, DayOf, First, Part, Shown, Source, Text, read_source
 from tequio.replay import statements
 from tequio.replay.values import canonical_text
 from tequio.tlog.memory import Busy
@@ -62,6 +61,7 @@ class Way(IntEnum):
     HASHED = 1  # the fact holds the SHA-256
     FILE = 2  # the field is the address of a file, of which the fact holds the SHA-256
     WITHHELD = 3  # the fact holds salted digests: [whether there always is a value, digests]
+    DAY = 4  # the fact holds an instant of that day
 
 
 @dataclass(frozen=True)
@@ -312,7 +312,7 @@ class Fold:
         self, place: str, key: str, name: str, source: Source, body: Body, index: int, way: Way = Way.AS_IS
     ) -> None:
         value = read_source(source, body)
-        if isinstance(value, Plus | AtLeast):
+        if isinstance(value, Addition):
             value = self._add_to_word(place, key, name, value)
         elif isinstance(value, First):
             value = self._keep_first_word(place, key, name, value)
@@ -320,14 +320,14 @@ class Fold:
             (count,) = self._base.execute(statements.VALUE, [place, key, f"{name.split('.')[0]}.#"]).fetchone()
             name, value = (name.replace(".last.", f".{int(count) - 1}."), value) if count else (name, UNCHANGED)
         if value is not UNCHANGED:
-            self._keep_word(place, key, name, value, index, way)
+            self._keep_word(place, key, name, value, index, Way.DAY if isinstance(value, DayOf) else way)
 
-    def _add_to_word(self, place: str, key: str, name: str, more: Plus | AtLeast) -> Any:
+    def _add_to_word(self, place: str, key: str, name: str, more: Addition) -> Any:
         """Return what a field says after a fact that adds to it; nothing is known where an earlier log began it."""
         before = next((one.value for one in self.words(place, key) if one.field == name), None)
         if before is None and self.is_sequel:
             return UNSAID
-        return (before or 0) + int(more) if isinstance(more, Plus) else str(max(Decimal(before or 0), more))
+        return more.add_to(before)
 
     def _keep_first_word(self, place: str, key: str, name: str, first: First) -> Any:
         """Return what a field says after a fact that only counts where none said anything before."""

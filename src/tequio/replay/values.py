@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Mapping
-from datetime import UTC, datetime
+from datetime import UTC, datetime, timedelta
 from decimal import Decimal
 from hashlib import sha256
 from os.path import commonprefix
@@ -56,6 +56,15 @@ def cited_hash(value: Any) -> Any:
     if isinstance(value, Mapping | list):
         return sha256(canonical(value)).hexdigest()
     return sha256(str(value).strip().encode("utf-8", "replace")).hexdigest()
+
+
+def list_days(instant: str) -> list[str]:
+    """Return the days that an instant falls on somewhere on earth."""
+    try:
+        found = datetime.fromisoformat(instant).astimezone(UTC)
+        return [(found + timedelta(hours=hours)).date().isoformat() for hours in (-12, 0, 14)]
+    except (ValueError, OverflowError):
+        return []
 
 
 def find_difference(path: str, recorded: Any, shown: Any) -> tuple[str, Any, Any]:

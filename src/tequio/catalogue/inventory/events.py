@@ -12,7 +12,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.inventory.vocab import Outcome
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn
-from tequio.kit.shown import Body, Shown, Text, just, tenant
+from tequio.kit.shown import Body, Shown, Text, day, just, tenant
 from tequio.kit.topic import Topic
 
 # By kind of line: its list in the API, and what its text says.
@@ -140,6 +140,7 @@ class WantOpened(Fact):
                 **{name: name for name in ("institution", "holding", "contribution")},
                 **dict.fromkeys(("outcome", "answer"), just("")),
                 **dict.fromkeys(("promised_on", "dataset"), just(None)),
+                "asked_on": day,
                 "jurisdiction": tenant,
             },
         ),

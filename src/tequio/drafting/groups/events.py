@@ -7,7 +7,17 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Body, Keyed, Shown
 from tequio.kit.topic import Topic
+
+
+def _say_group(body: Body) -> Keyed:
+    data = body["data"]
+    told = {name: data[name] for name in ("held_on", "participants")} if "held_on" in data else None
+    return Keyed({str(data["number"]): told})
+
+
+_SHOWN = (Shown("documents", says={"focus_groups": _say_group}),)
 
 
 class FocusGroupRecorded(Fact):
@@ -16,7 +26,7 @@ class FocusGroupRecorded(Fact):
     name = "drafting.focus-group-recorded"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s recorded focus group %(number)s of %(subject)s. Participants: %(participants)s.")
-    shown = ()
+    shown = _SHOWN
 
     number: int
     held_on: date
@@ -29,7 +39,7 @@ class FocusGroupRemoved(Fact):
     name = "drafting.focus-group-removed"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s removed focus group %(number)s of %(subject)s, which had no comments.")
-    shown = ()
+    shown = _SHOWN
 
     number: int
 

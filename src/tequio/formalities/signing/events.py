@@ -10,7 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.signing.vocab import LineState
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import File, Shown, Text, tenant
+from tequio.kit.shown import File, Shown, Text, at, tenant
 from tequio.kit.topic import Topic
 
 _TEXT = Text(
@@ -47,7 +47,7 @@ class InstrumentFrozen(Fact):
     name = "formalities.instrument-frozen"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s sent a document for signature.")
-    shown = _SHOWN
+    shown = (*_SHOWN, Shown("instruments", says={"frozen_at": at}))
 
     sha256: str
     lines: int

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from datetime import date
+from datetime import date, datetime
 from operator import attrgetter
 
 from django.utils.translation import gettext_lazy as _
@@ -57,6 +57,7 @@ INSTRUMENTS = PublicList(
             where=DATA,
         ),
         Column("reason", _("Why it was voided"), where=DATA),
+        Column("frozen_at", _("When it was put to signature"), datetime, where=API),
         Column("is_shown", _("Whether its files can be read"), bool, lambda one: not one.voided_at, where=API),
         Column("lines", _("Each line of the sheet"), list[dict[str, str]], queries.describe_lines, where=API),
     ),

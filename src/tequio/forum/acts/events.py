@@ -2,13 +2,34 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
+
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.canonical import hash_text
 from tequio.kit.event import Fact, Trace
 from tequio.kit.shown import Shown, Sources, Text, at, tenant
 from tequio.kit.topic import Topic
 
-_TEXT = Text(says={"title": "title", "kind": "kind"})
+
+def _list_attendance(text: Mapping[str, Any]) -> list[dict[str, Any]]:
+    told = ("seat", "capacity", "title", "institution", "made_quorum")
+    return [{name: one[name] for name in told} for one in text["attendance"]]
+
+
+_TEXT = Text(
+    says={
+        "title": "title",
+        "kind": "kind",
+        "opened_at": lambda text: text["session"]["opened_at"],
+        "closed_at": lambda text: text["session"]["closed_at"],
+        "attendance": _list_attendance,
+        "votes": lambda text: {one["id"]: one["closed_at"] for one in text["votes"]},
+        "agreements": lambda text: sorted(one["id"] for one in text["agreements"]),
+        "interventions": lambda text: sorted(hash_text(one["text"]) for one in text["interventions"]),
+    }
+)
 _FROZEN: Sources = {"jurisdiction": tenant, "frozen_at": at, "session": "session", "sha256": "text"}
 
 

@@ -11,6 +11,7 @@ from django.utils.translation import pgettext_lazy
 from tequio.forum.acts import queries
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.vocab import ActKind
+from tequio.kit.canonical import hash_text
 from tequio.web.lists import API, DATA, FILES, PAGE, Address, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Link
 
@@ -37,7 +38,7 @@ def _hash_paper(act: Act) -> str:
 
 def _describe_addenda(act: Act) -> list[dict[str, Any]]:
     return [
-        {"number": one.number, "sha256": one.sha256, "paper": one.instrument.sha256 if one.instrument else ""}
+        {"number": one.number, "sha256": hash_text(one.text), "paper": one.instrument.sha256 if one.instrument else ""}
         for one in act.addenda.all()
     ]
 

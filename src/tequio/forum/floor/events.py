@@ -10,12 +10,17 @@ from django.utils.translation import gettext_lazy as _
 from tequio.forum.floor.vocab import StepKind, VoteResult
 from tequio.kit.event import Fact, Trace
 from tequio.kit.passing import PassedOn, show_heir
-from tequio.kit.shown import SUBJECT, Plus, Shown, Sources, Text, just, tenant
+from tequio.kit.shown import SUBJECT, UNCHANGED, UNSAID, Body, Plus, Shown, Sources, Text, just, tenant
 from tequio.kit.topic import Topic
 
 _COUNTS = ("method", "yes", "no", "abstain", "result", "present", "needed", "casting")
 _WORDS = ("session", "number", "kind", "text", "responsible", "due_on", "observations_until")
 _TEXT = Text(says={name: name for name in _WORDS})
+_QUORUM = {f"quorum.{name}": name for name in ("present", "seats", "needed")} | {"quorum.attended": "present"}
+
+
+def _unsay_roll_call(body: Body) -> Any:
+    return UNSAID if body["data"]["kind"] in (StepKind.OPENING, StepKind.NOT_HELD) else UNCHANGED
 
 
 def _show_correction(kind: str) -> Shown:
@@ -43,7 +48,7 @@ class SessionOpened(Fact):
     name = "forum.session-opened"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s declared quorum with %(present)s of %(seats)s seats.")
-    shown = (Shown("sessions", says={"state": just("open")}),)
+    shown = (Shown("sessions", says={"state": just("open"), **_QUORUM}),)
 
     present: int
     seats: int
@@ -57,7 +62,7 @@ class SessionNotHeld(Fact):
     name = "forum.session-not-held"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s recorded that there was no quorum: %(present)s of %(seats)s seats came.")
-    shown = (Shown("sessions", says={"state": just("not-held")}),)
+    shown = (Shown("sessions", says={"state": just("not-held"), **_QUORUM}),)
 
     present: int
     seats: int
@@ -134,7 +139,7 @@ class RollCorrected(Fact):
     sentence = _(
         "%(actor)s corrected the roll call of a session. Votes counted again: %(recounted)s; annulled: %(annulled)s."
     )
-    shown = (_show_correction("roll"),)
+    shown = (_show_correction("roll"), Shown("sessions", says=_QUORUM))
 
     present: int
     seats: int
@@ -218,7 +223,7 @@ class StepStruck(Fact):
     sentence = _("%(actor)s struck out a note of a session: %(kind)s.")
     labels: ClassVar[Mapping[str, Mapping[str, Any]]] = {"kind": dict(StepKind.choices)}
     shown = (
-        Shown("sessions", says={"state": "state"}),
+        Shown("sessions", says={"state": "state", **dict.fromkeys(_QUORUM, _unsay_roll_call)}),
         Shown("votes", key={"urn": "vote"}, is_listed=False, when="vote"),
         Shown("agreements", key={"urn": "agreement"}, is_listed=False, when="agreement"),
     )

@@ -2,10 +2,20 @@
 
 from __future__ import annotations
 
+from typing import Any
+
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
+from tequio.kit.shown import Body, Keyed, Shown, Source, just, read_source
 from tequio.kit.topic import Topic
+
+
+def _show_reason(value: Source) -> tuple[Shown, ...]:
+    def say(body: Body) -> Any:
+        return Keyed({"{session} {seat}".format_map(body["data"]): read_source(value, body)})
+
+    return (Shown("bodies", says={"justifications": say}),)
 
 
 class AbsenceJustified(Fact):
@@ -14,7 +24,7 @@ class AbsenceJustified(Fact):
     name = "forum.absence-justified"
     topic = Topic.PEOPLE
     sentence = _("%(actor)s recorded why a member missed a session.")
-    shown = ()
+    shown = _show_reason("why")
 
     seat: str
     session: str
@@ -27,7 +37,7 @@ class JustificationWithdrawn(Fact):
     name = "forum.justification-withdrawn"
     topic = Topic.PEOPLE
     sentence = _("%(actor)s took back the justification of an absence.")
-    shown = ()
+    shown = _show_reason(just(None))
 
     seat: str
     session: str

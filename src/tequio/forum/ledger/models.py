@@ -12,7 +12,7 @@ class Justification(models.Model):
     """Why a seat missed a session (R080): public."""
 
     session = models.ForeignKey(Session, on_delete=models.CASCADE, related_name="+")
-    seat = models.ForeignKey(Seat, on_delete=models.CASCADE, related_name="+")
+    seat = models.ForeignKey(Seat, on_delete=models.CASCADE, related_name="justifications")
     reason = models.TextField()
 
     class Meta:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Prefetch, QuerySet
 
 from tequio.forum.models import Body, Holder, Seat
 from tequio.forum.vocab import PROCEDURE
@@ -16,7 +16,7 @@ from tequio.kit.event import json_value
 def read_bodies() -> QuerySet[Body]:
     """Return every body, with what its text tells but for its holders."""
     found = Body.objects.select_related("jurisdiction", "parent__jurisdiction", "commitment", "secretary")
-    return found.prefetch_related("joined", "seats__institution")
+    return found.prefetch_related("joined", Prefetch("seats", Seat.objects.select_related("institution")))
 
 
 def name_urn(thing: Any) -> str | None:

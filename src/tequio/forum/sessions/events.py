@@ -8,12 +8,13 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Shown, Text, just
+from tequio.kit.shown import Shown, Text, at, just
 from tequio.kit.topic import Topic
 
 _SAID = ("jurisdiction", "body", "kind", "number", "first_call", "objective", "on", "hour", "mode", "where")
 _TEXT = Text(says={name: name for name in (*_SAID, "on_implementation", "short_notice")})
 _APPEARS = Shown("sessions", is_listed=True, under="", says={"state": just(SessionState.CALLED.value)}, text=_TEXT)
+_CALLED = (_APPEARS, Shown("sessions", says={"called_at": at}))
 
 
 class SessionDrafted(Trace):
@@ -45,7 +46,7 @@ class SessionCalled(Fact):
     name = "forum.session-called"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s called a session for %(on)s.")
-    shown = (_APPEARS,)
+    shown = _CALLED
 
     body: str
     on: date

@@ -7,6 +7,7 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown
 from tequio.kit.topic import Topic
 
 
@@ -16,7 +17,7 @@ class RegistrationOffered(Fact):
     name = "gatherings.registration-offered"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s offered %(places)s places at %(subject)s, with registration until %(closes_on)s.")
-    shown = ()
+    shown = (Shown("gatherings", says={"registration.places": "places", "registration.closes_on": "closes_on"}),)
 
     places: int
     closes_on: date

@@ -9,5 +9,7 @@ from tequio.observatory.models import Observatory
 
 def revise_observatory(place: int) -> None:
     """Begin another revision, and hold the observatory's row until the transaction ends."""
-    Observatory.objects.get_or_create(jurisdiction_id=place)
-    Observatory.objects.filter(jurisdiction_id=place).update(revision=F("revision") + 1)
+    own = Observatory.objects.filter(jurisdiction_id=place)
+    if not own.update(revision=F("revision") + 1):
+        Observatory.objects.get_or_create(jurisdiction_id=place)
+        own.update(revision=F("revision") + 1)

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from dataclasses import replace
 from datetime import date, datetime
 from operator import attrgetter
 from typing import Any
@@ -18,7 +19,20 @@ from tequio.observatory.sites.models import ObservedChange, ObservedDataset
 from tequio.observatory.sites.vocab import BADGES, ChangeKind
 from tequio.observatory.vocab import SiteStanding
 from tequio.people.models import Jurisdiction
-from tequio.web.lists import FILES, PAGE, Badge, Column, Filter, Order, PublicList, Rows, keys_of
+from tequio.web.lists import (
+    API,
+    DATA,
+    FILES,
+    PAGE,
+    Badge,
+    Column,
+    Filter,
+    ForPrograms,
+    Order,
+    PublicList,
+    Rows,
+    keys_of,
+)
 from tequio.web.templatetags.tequio import moment
 from tequio.web.ways import Link, Way
 
@@ -57,11 +71,13 @@ SITES = PublicList(
     rows=queries.ranked_sites,
     columns=(
         Column("name", _("Name of the site")),
-        Column("address", _("Address of the site"), where=FILES),
+        Column("address", _("Address of the site"), where=DATA),
         Column("state", _("Key of its state (INEGI)"), value=attrgetter("state_key"), where=FILES),
         Column("standing", _("How the site stands"), SiteStanding, cell=_mark_standing),
         _time_column("since", _("Since")),
-        _time_column("copied_at", _("Last copy")),
+        replace(_time_column("copied_at", _("Last copy")), where=PAGE | FILES),
+        Column("findings", _("Codes of what it says otherwise"), list[str], queries.list_accusations, where=API),
+        Column("times_accused", _("How often it was found to say something new otherwise"), int, where=API),
     ),
     url=ObservedSite.get_absolute_url,
     searched=("name", "address"),
@@ -75,6 +91,12 @@ SITES = PublicList(
         ),
     ),
     figures=queries.count_standings,
+    programs=ForPrograms(
+        "observed_site",
+        "Another installation, and how it stood at the observatory's last look.",
+        many="observed-sites",
+        rows=queries.list_judged,
+    ),
 )
 CHANGES = PublicList(
     name="changes",

@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 from datetime import date
 from typing import Any
 
-from django.db.models import Case, Count, F, Q, QuerySet, When
+from django.db.models import Case, Count, F, OuterRef, Q, QuerySet, Subquery, When
+from django.db.models.functions import Coalesce
 
 from tequio.kit.days import write_digits
 from tequio.kit.language import choose_words
@@ -15,9 +16,11 @@ from tequio.observatory.sites.models import ObservedChange, ObservedDataset
 from tequio.observatory.sites.vocab import OF_SITE, ChangeKind
 from tequio.observatory.vocab import FATE_WORDS, STILL_DAYS, SiteStanding
 from tequio.people.models import Jurisdiction
+from tequio.record import queries as record
 from tequio.replay.abstract import Row
 from tequio.web.templatetags.tequio import status_word
 
+ACCUSING = Q(kind=ChangeKind.STANDING, now=SiteStanding.OTHERWISE)
 _COPIED: dict[str, tuple[Any, str]] = {
     "commitments": (
         ObservedCommitment,
@@ -33,6 +36,30 @@ def ranked_sites() -> QuerySet[ObservedSite]:
     gravity = Case(*(When(standing=code, then=number) for number, code in enumerate(SiteStanding.values)))
     sites = ObservedSite.objects.select_related("jurisdiction").defer("policy", "checkpoint")
     return sites.annotate(gravity=gravity).order_by("gravity", "pk")
+
+
+def list_judged() -> QuerySet[ObservedSite]:
+    """Return all sites, each with `times_accused`: how often it was found to say something new otherwise."""
+    accusing = ObservedChange.objects.filter(ACCUSING, site=OuterRef("pk")).values("site").annotate(n=Count("pk"))
+    return ranked_sites().annotate(times_accused=Coalesce(Subquery(accusing.values("n")), 0))
+
+
+def list_accusations(site: ObservedSite) -> list[str]:
+    """Return the codes of what a site says otherwise than its record."""
+    return sorted({one["code"] for one in site.findings if one["is_false"]})
+
+
+def is_stated(site: ObservedSite) -> bool:
+    """Tell whether the record says how a site stands."""
+    return record.entries_of(site.urn).exists()
+
+
+def resolve_urns(urns: Iterable[str]) -> dict[str, record.Resolved]:
+    """Say what sites some urns name."""
+    prefix = record.urn("observed-site", "")
+    asked = [name.removeprefix(prefix) for name in urns if name.startswith(prefix)]
+    found = ranked_sites().filter(public_id__in=asked) if asked else ()
+    return {one.urn: record.Resolved(one.name, one.get_absolute_url(), one.jurisdiction.urn, one.urn) for one in found}
 
 
 def count_standings(place: Jurisdiction) -> list[tuple[int, Any]]:

@@ -7,7 +7,7 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
-from tequio.kit.shown import Paper, Shown, Text
+from tequio.kit.shown import Paper, Shown, Text, day
 from tequio.kit.topic import Topic
 
 _TEXT = Text(
@@ -29,7 +29,7 @@ class RulingPublished(Fact):
     name = "practices.ruling-published"
     topic = Topic.ASSESSMENTS
     sentence = _("%(actor)s published the results of a call for practices.")
-    shown = (Shown("rulings", is_listed=True, says={"act_sha256": "act"}, text=_TEXT),)
+    shown = (Shown("rulings", is_listed=True, says={"act_sha256": "act", "published_on": day}, text=_TEXT),)
 
     call: str
     text: str

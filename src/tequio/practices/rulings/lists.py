@@ -45,7 +45,7 @@ RULINGS = PublicList(
         Column("title", _("Call for practices"), value=attrgetter("call.title")),
         _text_column("call", _("Call that it ends (urn)"), str, DATA),
         _text_column("ruled_on", _("Day of the ruling"), date),
-        Column("published_on", _("Day on which the results were published"), date, where=PAGE | FILES),
+        Column("published_on", _("Day on which the results were published"), date),
         _text_column("is_void", _("Declared void"), bool, DATA),
         Column("awards", _("Recognised practices"), value=_list_awards, where=FILES),
         Column("result", _("Result"), value=_say_result, where=PAGE),

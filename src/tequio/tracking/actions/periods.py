@@ -175,13 +175,12 @@ def _tell_report(report: PeriodReport, explained: Mapping[int, str], *, actor: A
     leaves = Milestone.objects.in_bulk(explained)
     kept = [PeriodReason(report=report, milestone=leaves[key], text=words) for key, words in explained.items()]
     PeriodReason.objects.bulk_create(kept)
-    words = {"summary": report.summary, "reasons": {one.milestone.public_id: one.text for one in kept}}
     fact = PeriodReported(
         **_event_fields(report.period),
         institution=report.institution.urn,
         reasons=len(kept),
         is_late=report.is_late,
-        text=encode_document(words)[1],
+        text=report.hash_words(kept),
     )
     record(fact, actor=actor, at=at)
 

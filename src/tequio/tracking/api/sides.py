@@ -6,7 +6,7 @@ from collections.abc import Sequence
 from datetime import date, datetime
 from typing import Any
 
-from django.db.models import QuerySet
+from django.db.models import Prefetch, QuerySet
 from django.http import HttpRequest, HttpResponse
 from django.shortcuts import get_object_or_404
 from django.urls import reverse
@@ -14,7 +14,7 @@ from ninja import Field, P, PathEx, Query, Router, Schema
 
 from tequio.plans.vocab import State
 from tequio.record import queries as record
-from tequio.tracking.models import Assessment, Period
+from tequio.tracking.models import Assessment, Period, PeriodReason, PeriodReport
 from tequio.tracking.queries.lists import public
 from tequio.tracking.vocab import Completion, Track
 from tequio.web.api import (
@@ -58,6 +58,15 @@ class AssessmentOut(Thing):
     reply: ReplyOut | None = Field(description="What the assessed side answered")
 
 
+class PeriodReportOut(Schema):
+    """What an institution sent for a period."""
+
+    institution: str = Field(description="Who sent it (urn)")
+    at: datetime = Field(description="When (UTC)")
+    is_late: bool = Field(description="Whether reports were past due by then")
+    sha256: str = Field(description="Fingerprint of its summary and its reasons")
+
+
 class PeriodOut(Thing):
     """A reporting period of a plan."""
 
@@ -69,6 +78,7 @@ class PeriodOut(Thing):
     closes_on: date = Field(description="Reports are due by this day")
     closed_at: datetime | None = Field(description="When it closed for ever (UTC)")
     corrections: list[dict[str, str]] = Field(description="What it said before each correction, with its reason")
+    reports: list[PeriodReportOut] = Field(description="The oldest first; of each institution, the last one counts")
     snapshot_sha256: str = Field(description="Fingerprint of what was true then; empty while it is open")
     snapshot_url: str = Field(description="What was true then; empty while it is open")
 
@@ -120,7 +130,15 @@ def _public_assessments() -> QuerySet[Assessment]:
 
 
 def _public_periods() -> QuerySet[Period]:
-    return Period.objects.filter(plan__state=State.PUBLISHED).select_related("plan__jurisdiction", "snapshot")
+    found = Period.objects.filter(plan__state=State.PUBLISHED).select_related("plan__jurisdiction", "snapshot")
+    reasons = Prefetch("reasons", PeriodReason.objects.select_related("milestone"))
+    reports = PeriodReport.objects.select_related("institution").prefetch_related(reasons).order_by("pk")
+    return found.prefetch_related(Prefetch("reports", reports))
+
+
+def _describe_report(one: PeriodReport) -> PeriodReportOut:
+    cited = one.hash_words(one.reasons.all())
+    return PeriodReportOut(institution=one.institution.urn, at=one.at, is_late=one.is_late, sha256=cited)
 
 
 def _describe_assessments(request: HttpRequest, rows: Sequence[Assessment]) -> list[AssessmentOut]:
@@ -168,6 +186,7 @@ def _describe_periods(request: HttpRequest, rows: Sequence[Period]) -> list[Peri
             closes_on=one.closes_on,
             closed_at=one.closed_at,
             corrections=one.corrections,
+            reports=[_describe_report(sent) for sent in one.reports.all()],
             snapshot_sha256=one.snapshot.sha256 if one.is_closed else "",
             snapshot_url=request.build_absolute_uri(_page_address("snapshot_json", one.plan, one.public_id))
             if one.is_closed

@@ -9,6 +9,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.event import Fact
 from tequio.kit.shown import (
     SUBJECT,
+    Plus,
     Shown,
     Text,
     at,
@@ -28,7 +29,7 @@ class PeriodsLaid(Fact):
             "periods",
             key={"urn": "periods"},
             is_listed=True,
-            says={"plan": SUBJECT, "closed_at": just(None), "snapshot_sha256": just("")},
+            says={"plan": SUBJECT, "closed_at": just(None), "snapshot_sha256": just(""), "reports.#": Plus(0)},
         ),
     )
 
@@ -66,7 +67,18 @@ class PeriodReported(Fact):
     name = "tracking.period-reported"
     topic = Topic.PROGRESS
     sentence = _("%(actor)s sent the report of its institution for the period from %(first)s to %(last)s.")
-    shown = ()
+    shown = (
+        Shown(
+            "periods",
+            key={"urn": "period"},
+            says={
+                "reports.#": Plus(1),
+                "reports.last.at": at,
+                **{f"reports.last.{name}": name for name in ("institution", "is_late")},
+                "reports.last.sha256": "text",
+            },
+        ),
+    )
 
     period: str
     institution: str

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+from collections.abc import Iterable
 from datetime import date
 from typing import Any
 
@@ -11,6 +12,7 @@ from django.db.models import F, Q
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit import ids
+from tequio.kit.canonical import encode_document
 from tequio.people.models import Institution, Office, User
 from tequio.plans.models import ActionPlan, Milestone
 from tequio.record import queries as record
@@ -79,6 +81,11 @@ class PeriodReport(models.Model):
 
     def __str__(self) -> str:
         return f"{self.institution_id} in {self.period_id}"
+
+    def hash_words(self, reasons: Iterable[PeriodReason]) -> str:
+        """Return what its fact cites: the SHA-256 of its summary and its reasons, which need their milestones."""
+        told = {one.milestone.public_id: one.text for one in reasons}
+        return encode_document({"summary": self.summary, "reasons": told})[1]
 
 
 class PeriodReason(models.Model):

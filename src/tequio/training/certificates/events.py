@@ -7,6 +7,7 @@ from typing import Any, ClassVar
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Keyed, Shown
 from tequio.kit.topic import Topic
 from tequio.training.certificates.vocab import Ground
 
@@ -17,7 +18,7 @@ class CertificatesIssued(Fact):
     name = "training.certificates-issued"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s issued certificates of attendance at %(subject)s.")
-    shown = ()
+    shown = (Shown("workshops", says={"certificates": lambda body: Keyed({body["data"]["text"]: True})}),)
 
     text: str
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact
-from tequio.kit.shown import Shown, if_so, just, public_file
+from tequio.kit.shown import Shown, day, if_so, just, public_file
 from tequio.kit.topic import Topic
 
 
@@ -23,6 +23,7 @@ class ReportIssued(Fact):
             has_others=True,
             says={
                 "version": "number",
+                "issued_on": day,
                 "people": "people",
                 "institutions": if_so("institutions", "institutions", just(None)),
                 "licence": "licence",

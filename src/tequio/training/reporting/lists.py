@@ -122,6 +122,7 @@ WORKSHOPS = PublicList(
         Column("unsaid", _("People: not said"), int | None, _read_count("unsaid"), where=DATA),
         Column("people", _("People"), int | None, _read_count(), cell=lambda one: headcount(one.gathering).total or ""),
         Column("version", _("Version of the report"), int | None, _read_report("number"), where=API),
+        Column("issued_on", _("Day on which the report was issued"), date | None, _read_report("issued_on"), where=API),
         Column("licence", _("Licence"), Licence | None, _read_report("licence"), where=API),
         Column("reason", _("Why it was last corrected"), str | None, _read_report("reason"), where=API),
         Column(

@@ -7,6 +7,7 @@ from datetime import date
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.event import Fact, Trace
+from tequio.kit.shown import Shown
 from tequio.kit.topic import Topic
 
 
@@ -16,7 +17,7 @@ class SurveyOffered(Fact):
     name = "training.survey-offered"
     topic = Topic.PARTICIPATION
     sentence = _("%(actor)s opened the survey of %(subject)s until %(closes_on)s.")
-    shown = ()
+    shown = (Shown("workshops", says={"survey_closes_on": "closes_on"}),)
 
     questionnaire: str
     closes_on: date

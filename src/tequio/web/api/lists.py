@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from django.http import HttpRequest, HttpResponse
@@ -53,6 +54,16 @@ def add_list(router: Router, listing: PublicList, *columns: str, asks: type[Pagi
         told = {"summary": str(listing.title), "description": str(listing.lede), "url_name": listing.rows_name}
     router.get(f"/{listing.rows_name}", response=Listed[answer], **told)(many)  # type: ignore[valid-type]
     _add_row(router, listing, answer)
+
+
+def extend_list(listing: PublicList, ahead: Callable[[], list[Any]], *columns: tuple[Any, ...]) -> PublicList:
+    """Tell programs more of each row than its list does, so that the monitor can compare what other pages show.
+
+    Each column is its name, heading, type and value; `ahead` names what is prefetched for them.
+    """
+    more = [replace(Column(*one), where=API) for one in columns]
+    told = replace(listing.programs, rows=lambda: listing.rows_for_programs().prefetch_related(*ahead()))
+    return replace(listing, columns=(*listing.columns, *more), programs=told)
 
 
 def _add_row(router: Router, listing: PublicList, answer: type[Placed]) -> None:

@@ -19,6 +19,7 @@ from tequio.observatory.models import Observatory, ObservedSite
 from tequio.observatory.policies import can_keep_observatory
 from tequio.observatory.sites import events, policies
 from tequio.observatory.sites.actions._copying import count_once
+from tequio.observatory.sites.actions.stating import state_verdict
 from tequio.observatory.sites.checks import check_room, count_room
 from tequio.observatory.sites.imports import Named, find_public_site
 from tequio.observatory.sites.models import SharedList
@@ -73,6 +74,7 @@ def ask_for_look(*, site: ObservedSite, actor: Actor, at: datetime) -> None:
     if site.standing == SiteStanding.RETIRED:
         check_room()
         _set_standing(site, SiteStanding.WAITING, "", at)
+        state_verdict(site=site, actor=actor, at=at)
     site.save()
     _trace_choice(site.jurisdiction, "look", site.address, actor, at)
 
@@ -86,6 +88,7 @@ def retire_site(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) 
         return
     site.next_at = site.began_at = None
     _set_standing(site, SiteStanding.RETIRED, take_reason(reason), at)
+    state_verdict(site=site, actor=actor, at=at)
     _trace_choice(site.jurisdiction, "retire", site.address, actor, at)
 
 
@@ -99,6 +102,7 @@ def trust_anew(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) -
     site.changes.create(at=at, kind=ChangeKind.TRUSTED, reason=take_reason(reason))
     site.standing, site.since, site.next_at = SiteStanding.WAITING, at, at
     _forget_trust(site)
+    state_verdict(site=site, actor=actor, at=at)
     _trace_choice(site.jurisdiction, "trust", site.address, actor, at)
 
 
@@ -116,6 +120,7 @@ def erase_copy(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) -
     site.changes.create(at=at, kind=ChangeKind.ERASED, reason=take_reason(reason))
     site.copied_at = site.moved_at = None
     _forget_trust(site)
+    state_verdict(site=site, is_listed=bool(is_told), actor=actor, at=at)
     if not is_told:
         site.delete()
     _trace_choice(site.jurisdiction, "erase", site.address, actor, at)
@@ -177,7 +182,7 @@ def _make_site(place: int, named: Named, at: datetime, **more: object) -> Observ
 
 def _lock_site(site: ObservedSite) -> ObservedSite:
     revise_observatory(site.jurisdiction_id)
-    return lock_row(ObservedSite.objects, site.pk)
+    return lock_row(ObservedSite.objects.select_related("jurisdiction"), site.pk)
 
 
 def _set_standing(site: ObservedSite, standing: str, reason: str, at: datetime) -> None:

@@ -10,8 +10,9 @@ from tequio.kit.actor import Actor
 from tequio.kit.policy import require
 from tequio.observatory.actions._revising import revise_observatory
 from tequio.observatory.models import Observatory, ObservedSite
-from tequio.observatory.sites import events, policies
+from tequio.observatory.sites import events, policies, queries
 from tequio.observatory.sites.actions._copying import renew_copy
+from tequio.observatory.sites.actions.stating import state_verdict
 from tequio.observatory.sites.verdict import join_findings, judge_site, name_finding
 from tequio.observatory.sites.vocab import DAILY, HOURLY, SECOND_TRY, ChangeKind
 from tequio.observatory.vocab import SiteStanding
@@ -27,11 +28,14 @@ def keep_survey(*, site: ObservedSite, survey: Survey, actor: Actor, at: datetim
     found = ObservedSite.objects.select_for_update().filter(pk=site.pk, began_at=site.began_at).first()
     if found is None or found.standing == SiteStanding.RETIRED:
         return
+    accused = queries.list_accusations(found)
     is_new = survey.copy is not None and renew_copy(found, survey.copy, at)
     _end_look(found, survey, at)
-    is_new |= _renew_standing(found, survey, at - timedelta(days=rules.still_days), at)
+    is_judged = _renew_standing(found, survey, at - timedelta(days=rules.still_days), at)
     found.save()
-    if not is_new:
+    if is_judged or accused != queries.list_accusations(found) or not queries.is_stated(found):
+        state_verdict(site=found, actor=actor, at=at)
+    if not (is_new or is_judged):
         return
     revise_observatory(found.jurisdiction_id)
     changed = events.SiteChanged(tenant=found.jurisdiction.urn, subject=found.urn, standing=found.standing)
