@@ -93,7 +93,7 @@ def check_participation(today: date) -> None:
     forum = Gathering.objects.get(kind="forum")
     assert today < forum.on <= today + timedelta(days=7)
     assert {forum.title, "¿Qué debería prometer el siguiente plan?"} <= {
-        one.text_content().strip() for one in read_page("/ejemplo/participa/").xpath("//main//a")
+        one.text_content().strip() for one in read_page("/ejemplo/").xpath("//main//a")
     }
     days = sorted(one.starts_at.date() for one in Session.objects.all())
     assert days[-2] < today < days[-1]
@@ -126,7 +126,7 @@ def test_its_plan_is_running_and_each_role_can_follow_its_tour(sunday: datetime)
             read_page(link, client)
     assert read_page("/").xpath("//main//a/@href")[:2] == ["/ejemplo/", TOUR]
     assert "todo lo que pasa en él son inventados" in read_band("/ejemplo/")
-    assert "cuenta lo que dicen los documentos" in read_band("/nl/")
+    assert "lo que dicen los documentos" in read_band("/nl/")
 
 
 @pytest.mark.soak

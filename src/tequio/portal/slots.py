@@ -92,11 +92,13 @@ def describe_demo(request: HttpRequest) -> dict[str, Any]:
         return {}
     place, tour = getattr(request, "jurisdiction", None), (_("Take the tour"), address_of("portal:tour"))
     if place is None:
-        says = _("Villa Ejemplo is invented; the real places are retold from their documents, with marked samples.")
+        says = _("Not an official page. Villa Ejemplo is invented; real plans follow their documents, save samples.")
     elif place.slug == DEMO_TOWN:
         says = _("This town and all that happens in it are invented.")
     else:
-        says = _("Not an official page: it retells this place's documents. What is marked as a sample is invented.")
+        says = _(
+            "Not an official page: it retells this government's documents. What is marked as a sample is invented."
+        )
     town_url = address_of("portal:place", DEMO_TOWN)
     return {"demo": {"says": says, "tour": tour, "town_url": town_url, "real_places": list_real_places}}
 

@@ -18,8 +18,14 @@ from tequio.portal.vocab import DEMO_TOWN
 
 _OF_SITE = ("portal:desk", "portal:data", "tracking:mine")
 _OF_TOWN = (
-    *("portal:place", "portal:verification_place", "tracking:late", "tracking:to_review"),
-    *("contributions:queue", "forum:sessions", "forum:acts", "reports:reports"),
+    "portal:place",
+    "portal:verification_place",
+    "tracking:late",
+    "tracking:to_review",
+    "contributions:queue",
+    "forum:sessions",
+    "forum:acts",
+    "reports:reports",
 )
 
 
@@ -69,6 +75,7 @@ def _find_addresses() -> dict[str, str]:
         "budget": budget,
         "works": works,
         "medicine": medicine,
+        "postponed": steps.filter(commitment=water)[2:3].first(),
         "contracts": steps.filter(commitment=works)[1:2].first(),
         "map": steps.filter(commitment=works)[2:3].first(),
         "lamps": steps.filter(commitment=lamps).last(),
@@ -79,6 +86,7 @@ def _find_addresses() -> dict[str, str]:
         {name: one.get_absolute_url() if one else "" for name, one in things.items()}
         | {name: address_of(name, DEMO_TOWN) for name in _OF_TOWN}
         | {name: address_of(name) for name in _OF_SITE}
+        | {"assessments": address_of("tracking:assessments", DEMO_TOWN, works.public_id, works.slug)}
     )
 
 
@@ -115,7 +123,7 @@ def _list_government_tours(to: dict[str, str]) -> list[Tour]:
         (to["forum:sessions"], _("Prepare the committee's session"), _("Its call and agenda are published.")),
     ]
     return [
-        Tour("enlace", _("If you report for an institution"), "obras", liaison),
+        Tour("enlace", _("If you are the liaison of an institution"), "obras", liaison),
         Tour("coordinacion", _("If you coordinate the plan"), "coordinacion", coordination),
     ]
 
@@ -123,14 +131,14 @@ def _list_government_tours(to: dict[str, str]) -> list[Tour]:
 def _list_watching_tours(to: dict[str, str]) -> list[Tour]:
     society = [
         (to["contracts"], _("Follow a neighbours' disagreement"), _("They noticed that a contract was missing.")),
-        (to["water"], _("See why a date was postponed"), _("The first date stays in sight.")),
+        (to["postponed"], _("See why a date was postponed"), _("The first date stays in sight.")),
         (to["forum:acts"], _("Read the committee's signed acts"), _("Who attended, and what was agreed.")),
         (to["lamps"], _("Look at what is reported but not verified"), _("It does not count until it is reviewed.")),
     ]
     monitor = [
         (to["tracking:late"], _("List what is past its date"), _("Step by step, with who is responsible.")),
         (to["budget"], _("Inspect a promise that was kept"), _("Each step has evidence that was accepted.")),
-        (to["works"], _("Give your own assessment"), _("It stands beside the government's.")),
+        (to["assessments"], _("Give your own assessment"), _("It stands beside the government's.")),
         (to["reports:reports"], _("Read the plan's reports"), _("Their figures come from this site.")),
     ]
     return [
