@@ -87,7 +87,7 @@ def write_percent(share: Fraction | Bounds | int | None) -> str:
 
 def split_percent(parts: Sequence[int | Decimal | Fraction]) -> list[int]:
     """Return whole per cents of all the parts of a whole that add up to 100: the largest remainders are rounded up."""
-    whole = sum(map(Fraction, parts))
+    whole = sum(Fraction(one) for one in parts)
     exact = [100 * Fraction(one) / whole if whole else Fraction(0) for one in parts]
     percents = [math.floor(one) for one in exact]
     by_remainder = sorted(range(len(parts)), key=lambda place: percents[place] - exact[place])

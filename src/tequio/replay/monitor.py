@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import ExitStack, closing
 from dataclasses import dataclass, replace
 from datetime import datetime, timedelta
 from hashlib import sha256
@@ -18,6 +19,7 @@ from urllib.parse import urlsplit
 from tequio.kit.event import BY_NAME, Fact
 from tequio.kit.tongue import ENGLISH, Tongue
 from tequio.kit.tongue import gettext_noop as _
+from tequio.replay.changes import Changes
 from tequio.replay.earlier import look_back
 from tequio.replay.fold import Book, Fold
 from tequio.replay.replay import FILES, PAGES, replay
@@ -36,6 +38,7 @@ from tequio.tlog.tiles import CHECKPOINT, Broken, Reader, Source
 
 LOG = "bitacora"
 POLICY = "policy.txt"
+_SEEN = "seen.sqlite3"
 _SECOND_THOUGHT = 20.0  # seconds: a log is published that often, and more
 _MOST_LOGS, _MOST_PARTNERS = 50, 15
 
@@ -70,6 +73,7 @@ class Asked:
     files: int = FILES
     lists: Collection[str] = ()  # as in replay()
     doubted: Collection[str] = ()
+    names_changes: bool = False  # also those of what no fact states (changes.py)
 
 
 def book() -> Book:
@@ -101,7 +105,10 @@ def watch_site(
             says = _("that this site keeps a public log: %(why)s")
             return Watched((unproven("no-log", says, exit=UNVERIFIABLE, why=str(error)),))
         name = sha256(store.base.encode()).hexdigest()[:16]
-        with Fold(state / f"replay-{name}", book(), edition=edition) as fold:
+        with Fold(state / f"replay-{name}", book(), edition=edition) as fold, ExitStack() as stack:
+            if asked.names_changes:
+                watching.changes = stack.enter_context(closing(Changes(fold.folder / _SEEN, site, now())))
+                site.watch_list = watching.changes.watch_list
             watching.run(fold)
             if then and watching.size == fold.size:
                 then(fold, watching.watch.last_verified(watching.origin) or b"")
@@ -122,6 +129,7 @@ class _Watching:
         self.origin = ""
         self.partners: list[Witness] = []  # of today: only what the log signed is taken from them
         self.earlier: list[str] = []
+        self.changes: Changes | None = None
 
     def report(self) -> Watched:
         """Return what was found."""
@@ -185,6 +193,8 @@ class _Watching:
         self._add_look(look)
         self._compare(look, [*self.keys, *self._stated_keys(fold)])
         if look.is_saved:
+            if self.changes:
+                self.changes.begin(fold.size)
             self.findings += replay(
                 self.site,
                 fold,
@@ -195,18 +205,27 @@ class _Watching:
                 lists=self.asked.lists,
                 doubted=self.asked.doubted,
             )
+            if self.changes:
+                self.changes.read_other_lists()
+                self.changes.read_pages(self.asked.pages)
+                self.findings += self.changes.judge(lambda: self._listen(fold))
             fold.commit()
         else:
             says = _("what the site shows: its log must be verified first")
             self.findings.append(unproven("replay-skipped", says))
 
     def _look(self, fold: Fold) -> Look:
+        def hear(index: int, raw: bytes) -> None:
+            fold.hear(index, raw)
+            if self.changes:
+                self.changes.hear(index, raw)
+
         look = self.watch.look(
             self.store,
             keys=[*self.keys, *self._stated_keys(fold)],
             policy=self.policy,
             now=self.now(),
-            heard=fold.hear,
+            heard=hear,
             stale_after=self.asked.stale_after,
             earlier=self.earlier,
         )

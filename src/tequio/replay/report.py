@@ -26,6 +26,10 @@ _PARTLY = ngettext(
     "What was compared agrees, but %(n)s thing could not be compared.",
     "What was compared agrees, but %(n)s things could not be compared.",
 )
+_CHANGED = ngettext(
+    "%(n)s thing changed with no entry since the last look. A date may have come, or somebody edited it.",
+    "%(n)s things changed with no entry since the last look. A date may have come, or somebody edited them.",
+)
 _MORE = ngettext(
     "and %(n)s more of the same kind: --json names it",
     "and %(n)s more of the same kind: --json names them all",
@@ -35,11 +39,13 @@ _MORE = ngettext(
 def write_report(findings: Sequence[Finding], tongue: Tongue) -> list[str]:
     """Return the lines of a report."""
     points = list_points(findings)
-    agreed = [one for one in findings if one.exit != FALSE and one.verdict != Word.NOT_PROVEN]
+    agreed = [one for one in findings if one.exit != FALSE and one.verdict not in (Word.NOT_PROVEN, Word.CHANGED)]
     unproven = [one for one in findings if one.exit != FALSE and one.verdict == Word.NOT_PROVEN]
+    changed = sorted(_join_repeated(one for one in findings if one.verdict == Word.CHANGED), key=lambda one: one.code)
     unproven.sort(key=lambda one: one.exit != UNVERIFIABLE)
     rest = [one.line(tongue) for one in (*agreed, *unproven)]
-    return [_judge(findings, points, tongue), *_write_points(points, tongue), *rest]
+    told = [sentence(_CHANGED, {"n": len(changed)}, tongue), *_write_points(changed, tongue)] if changed else []
+    return [_judge(findings, points, tongue), *_write_points(points, tongue), *told, *rest]
 
 
 def list_points(findings: Iterable[Finding]) -> list[Finding]:
@@ -79,6 +85,8 @@ def _join_repeated(findings: Iterable[Finding]) -> list[Finding]:
             key = about, recorded, shown
         elif one.code in ("unsaid", "page-unsaid"):
             key = "unsaid", one.values["thing"]
+        elif one.code in ("changed-page", "changed-cut"):
+            key = one.code, shown
         found.setdefault(key, one)
     return list(found.values())
 

@@ -21,6 +21,8 @@ _TRIES, _LONGEST_WAIT = 5, 120
 _MOST_PAGES = 100_000
 _GONE = frozenset({404, 410})
 
+Rows = Iterator[Mapping[str, Any]]
+
 
 class Site:
     """A site below an address. `rest` waits for so many seconds."""
@@ -28,6 +30,8 @@ class Site:
     def __init__(self, url: str, *, per_minute: int = PER_MINUTE, rest: Callable[[float], None] = time.sleep) -> None:
         self.url = url.rstrip("/")
         self._pause, self._rest, self._next = 60 / per_minute, rest, 0.0
+        # Is handed each list that is read from its beginning, and passes its rows on.
+        self.watch_list: Callable[[str, Rows], Rows] = lambda _place, items: items
 
     def get(self, url: str, *, most_bytes: int = _MOST) -> bytes:
         """Return what stands at an address of the site; raise FileNotFoundError if nothing does, else Unreachable."""
@@ -59,8 +63,12 @@ class Site:
         """Return the address of a list of the interface, after the thing of an id."""
         return f"{self.url}{API}/{place}?limit={PER_PAGE}{f'&after={after}' if after else ''}"
 
-    def list_items(self, place: str, *, after: str = "", pages: int = _MOST_PAGES) -> Iterator[Mapping[str, Any]]:
+    def list_items(self, place: str, *, after: str = "", pages: int = _MOST_PAGES) -> Rows:
         """Yield what a list of the interface shows, page after page."""
+        items = self._turn_pages(place, after, pages)
+        return items if after or pages < _MOST_PAGES else self.watch_list(place, items)
+
+    def _turn_pages(self, place: str, after: str, pages: int) -> Rows:
         url, seen = self.address(place, after=after), set()
         for _page in range(pages):
             found = self.thing(url)

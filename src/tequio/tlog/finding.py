@@ -32,6 +32,7 @@ class Word(StrEnum):
     MATCHES = _("MATCHES")
     WITHHELD = _("WITHHELD")
     NOT_PROVEN = _("NOT PROVEN")
+    CHANGED = _("CHANGED")  # since the last look, and no entry tells of it
     FALSE = _("FALSE")
     OTHERWISE = _("SAYS OTHERWISE")
 

@@ -51,6 +51,7 @@ def monitor(
             compare=tuple(compare or ()),
             pages=pages,
             files=files,
+            names_changes=True,
         )
     except (Malformed, OSError) as error:
         complain(str(error))
