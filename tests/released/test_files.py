@@ -23,7 +23,7 @@ from tequio.tlog import checkpoint, verify
 from tequio.tlog.folder import Folder
 from tequio.tlog.policy import Policy
 from tequio.tlog.tiles import audit
-from tests.cli.installation import Installation
+from tests.cli.installation import Installation, installation
 from tests.released.conftest import ask, since
 from tests.released.monitor import has_source
 
@@ -101,6 +101,29 @@ def test_is_a_record_that_the_site_still_keeps_to(
     found = ask("watching.py", site, told)
 
     assert found["code"] == 0, found["lines"]
+
+
+@since("v2")
+@pytest.mark.one_database
+def test_is_a_record_that_names_changed_attendance_and_scores(
+    upgraded: Installation, samples: Path, frozen: dict[str, Any], tmp_path: Path
+) -> None:
+    origin = (samples / "home" / "log" / "checkpoint").read_text().splitlines()[0]
+    told = {"at": frozen["at"], "origin": origin, "folder": str(tmp_path / "monitor"), "pages": 0}
+    with installation(tmp_path / "altered", "altered", like=upgraded) as altered:
+        altered.tell(
+            "from tequio.forum.floor.models import Step\n"
+            "from tequio.practices.scoring.models import ScoreFile\n"
+            "came = Step.objects.filter(kind='arrival', session__act__frozen_at__isnull=False).earliest('pk')\n"
+            "Step.objects.filter(pk=came.pk).update(is_struck=True)\n"
+            "ScoreFile.objects.update(text='{}')"
+        )
+
+        found = ask("watching.py", altered, told)
+
+    accused = [line for line in found["lines"] if line.startswith("SAYS OTHERWISE")]
+    named = ("attendance:", "quorum › seats in the list of attendance:", "published scores:")
+    assert [sum(f"”, {one}" in line for line in accused) for one in named] == [1, 1, 1], accused
 
 
 @since("v2")

@@ -6,7 +6,7 @@ from typing import Any
 
 import pytest
 
-from tequio.replay.values import ABSENT, canonical_text, cited_hash, dig, value_text
+from tequio.replay.values import ABSENT, canonical_text, cited_hash, dig, list_days, value_text
 
 
 @pytest.mark.parametrize(
@@ -76,3 +76,9 @@ def test_words_are_cited_as_facts_cite_them() -> None:
 
 def test_a_report_shows_values_as_they_are() -> None:
     assert [value_text(one) for one in ("", None, ABSENT, 30, "x", [1])] == ["—", "—", "—", "30", "x", '["1"]']
+
+
+def test_an_instant_falls_on_the_days_that_it_has_somewhere_on_earth() -> None:
+    assert set(list_days("2023-06-12T03:00:00.000Z")) == {"2023-06-11", "2023-06-12"}
+    assert set(list_days("2023-06-12T11:00:00.000Z")) == {"2023-06-11", "2023-06-12", "2023-06-13"}
+    assert list_days("ayer") == []
