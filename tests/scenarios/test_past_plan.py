@@ -88,10 +88,13 @@ def test_silence_adds_no_delay_and_a_reported_delay_stays_as_it_was(world: Simpl
 def test_a_step_that_was_not_due_by_that_day_is_not_late(world: SimpleNamespace) -> None:
     close(world, world.under_way.ends_on)
 
-    assert not judge(world.lab).delay
+    assert (judge(world.lab).delay, judge(world.lab).headline) == (0, "En su último informe aún no estaba cumplido.")
     assert not tracking.late_milestones(at=LATER).exists()
     with clock.frozen(LATER):
         assert named(look(world, pages=100)) == []
+        front = Client().get("/?page=1").text
+    assert "No consta <strong>ningún atraso</strong>." in front
+    assert 'class="count">?<' in front
 
 
 def test_the_coordination_sets_the_day_and_takes_it_off(world: SimpleNamespace) -> None:

@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.utils import translation
 
 from tequio.jobs.actions import deliver_letter, mail_job
+from tequio.kit.clock import now
 from tequio.notices import queries
 from tequio.notices.models import Reader
 from tequio.notices.vocab import Rhythm
@@ -23,6 +24,7 @@ def send_digest(reader: int, after: int, until: int) -> None:
         return
     with translation.override(found.language):
         news, more = queries.news_of(found, after=after, until=until)
+        sentences = queries.list_sentences(found, news, now()) if news else []
     if not news:
         return
     zones = {place.urn: place.time_zone for place in Jurisdiction.objects.all()}
@@ -33,6 +35,7 @@ def send_digest(reader: int, after: int, until: int) -> None:
             # What has no place is a place.
             "news": [(one, zones.get(one.thing.tenant or one.lines[0].subject_urn)) for one in news],
             "more": more,
+            "sentences": sentences,
             "rhythm": Rhythm(found.rhythm).label,
             "reader": found,
         },

@@ -18,11 +18,20 @@ from tequio.portal import states
 from tequio.portal.queries import late
 from tequio.tracking import queries as tracking
 from tequio.tracking.models import Evidence
-from tequio.tracking.vocab import LATE_UNREPORTED, LATE_UNREPORTED_FIELD, STANDING_CODES, Alert, Outcome
+from tequio.tracking.vocab import (
+    DELAY_OF_FIELD,
+    LATE_UNREPORTED,
+    LATE_UNREPORTED_FIELD,
+    STANDING_CODES,
+    SUMMARY_FIELD,
+    Alert,
+    Outcome,
+)
 from tequio.web.downloads import Record
 from tequio.web.large import Tell, count_off
 
 BATCH = 200
+_KINDS = {"integer": "number", "boolean": "text", "code": "text"}
 PARENTS = "plan__jurisdiction__parent__parent"  # by which the state of a place is known
 
 
@@ -76,6 +85,8 @@ FIELDS = in_files("atrasados.csv, atrasados.xlsx", (
                 "La parte de steps_late de la que nadie informó.", "The part of steps_late that nobody reported on."),
     _name_field("caveat", "text", "Modificaciones / Amendments",
                 "Qué modificaciones matizan cómo va.", "Which amendments qualify how it stands."),
+    DELAY_OF_FIELD,
+    SUMMARY_FIELD,
 ))
 STEP_FIELDS = in_files("pasos-atrasados.csv, atrasados.xlsx", (
     *_WHERE,
@@ -116,6 +127,8 @@ def describe_commitments(keys: Sequence[int], *, site: str, at: datetime, tell: 
                 "is_late_unreported": verdict.is_late_unreported,
                 "steps_late_unreported": verdict.unreported,
                 "caveat": verdict.caveat_in_words,
+                "delay_of": verdict.delay_of,
+                "summary": verdict.summary,
             }
 
 
@@ -143,7 +156,7 @@ def describe_steps(keys: Sequence[int], *, site: str, at: datetime, tell: Tell =
                 "evidence_accepted": row.accepted_count,
                 "evidence_waiting": row.submitted_count,
                 "url": site + step.get_absolute_url(),
-                "counted_on": row.on,
+                "counted_on": row.judged_on,
             }
 
 
@@ -180,8 +193,10 @@ def write_workbook(keys: Sequence[int], *, site: str, source: str, at: datetime,
 def _lay_sheet(name: str, fields: Sequence[Field], records: Iterable[Record]) -> spreadsheet.Sheet:
     columns = []
     for one in fields:
-        kind = "link" if one.name.endswith("url") else {"integer": "number", "boolean": "text"}.get(one.type, one.type)
-        width = 60 if one.name in ("commitment", "step", "evidence") else 32 if kind in ("text", "link") else 0
+        kind = "link" if one.name.endswith("url") else _KINDS.get(one.type, one.type)
+        width = (
+            60 if one.name in ("commitment", "step", "evidence", "summary") else 32 if kind in ("text", "link") else 0
+        )
         columns.append(spreadsheet.Column(one.title, kind, max(width, len(one.title) + 4)))
     words = {one.name: {code: str(label) for code, label in one.codes} for one in fields}
     worded = ({**one, "outcome": str(LATE_UNREPORTED)} if one.get("is_late_unreported") else one for one in records)

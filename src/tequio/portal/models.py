@@ -86,6 +86,12 @@ class CommitmentTally(models.Model):
     reported_due_on = models.DateField(default=NEVER)
     is_kept = models.BooleanField()
     is_amended = models.BooleanField(default=False)  # its headline has a caveat
+    # What it adds to the columns of the same names of its place, and its plan's last day of information.
+    claimed = models.PositiveIntegerField(default=0)
+    unknown = models.PositiveIntegerField(default=0)
+    steps = models.PositiveIntegerField(default=0)
+    claimed_steps = models.PositiveIntegerField(default=0)
+    reported_until = models.DateField(null=True)
     # Names and texts without accents or capitals.
     place_words = models.CharField(max_length=240)
     plan_words = models.TextField()
@@ -115,8 +121,16 @@ class PlaceTally(models.Model):
     commitments = models.PositiveIntegerField()
     kept = models.PositiveIntegerField()
     amended = models.PositiveIntegerField(default=0)
+    claimed = models.PositiveIntegerField(default=0)
+    unknown = models.PositiveIntegerField(default=0)
+    steps = models.PositiveIntegerField(default=0)
+    claimed_steps = models.PositiveIntegerField(default=0)
+    reported_until = models.DateField(null=True)
     # The keys of as many of its commitments as a page can show, the most delayed first.
     first = models.JSONField(default=list)
+
+    # What its sentence needs besides, named as in a Score of tracking.
+    SUMMED = ("claimed", "unknown", "steps", "claimed_steps")
 
     class Meta:
         ordering = ["due_on", "-reported_due_on", "-commitments", "words", "jurisdiction_id"]
@@ -144,6 +158,7 @@ class StateTally(models.Model):
     late = models.PositiveIntegerField()
     unreported = models.PositiveIntegerField(default=0)  # a part of `late`
     amended = models.PositiveIntegerField(default=0)
+    unknown = models.PositiveIntegerField(default=0)
     counted_on = models.DateField()
 
     class Meta:

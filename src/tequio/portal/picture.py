@@ -10,14 +10,13 @@ from io import BytesIO
 from pathlib import Path
 from unicodedata import normalize
 
-from django.utils.translation import gettext as _
 from PIL import Image, ImageDraw, ImageFont
 
 from tequio import web
 from tequio.kit.days import write_digits
 from tequio.portal.queries.cards import Card
 from tequio.portal.queries.previews import Preview
-from tequio.tracking.queries.course import Course
+from tequio.tracking.queries.course import Course, name_last_day
 from tequio.web.accent import fit_accent
 from tequio.web.loom import Thread
 
@@ -164,8 +163,8 @@ def _draw_in_one_column(canvas: Canvas, card: Card) -> None:
     _x, y = canvas.write((LEFT, 86), card.title, ("heading", 38), INK, most=2)
     size = next((size for most, size in ((30, 68), (46, 48), (56, 40)) if len(card.headline) < most), 30)
     _x, y = canvas.write((LEFT, y + 14), card.headline, ("heading", size), DYES.get(card.dye, INK), most=2)
-    font = ("text", 28 if len(card.detail) < 140 else 23)
-    _x, y = canvas.write((LEFT, y + 8), card.detail, font, COCHINEAL if card.is_warning else INK, most=2)
+    font = ("text", 28 if len(card.detail) < 140 else 23 if len(card.detail) < 185 else 20)
+    _x, y = canvas.write((LEFT, y + 8), card.detail, font, COCHINEAL if card.is_warning else INK, most=3)
     _x, y = canvas.write((LEFT, y + 4), card.answerers, ("bold", 28), INK)
     for row in card.rows:
         top = max(y + 18, FOOT - 240)
@@ -258,7 +257,7 @@ def _draw_course(canvas: Canvas, course: Course, top: float) -> None:
         canvas.fill([*climb(getattr(curve, name), curve.today), (now, bottom)], wash)
     canvas.stroke([(MIDDLE, bottom), (right, bottom)], LINE, 2)
     canvas.stroke([(now, top - 10), (now, bottom)], COCHINEAL, 1.5)
-    canvas.write((now - 16, top - 38), _("Today"), ("bold", 19), COCHINEAL)
+    canvas.write((now - 16, top - 38), name_last_day(course.plan), ("bold", 19), COCHINEAL)
     y = top - 80
     for number, (name, (colour, _wash)) in enumerate(SERIES.items()):
         days = getattr(curve, name)

@@ -72,11 +72,12 @@ def draw_tiles(sums: Mapping[str, Any], chosen: str) -> SafeString:
     for key, (x, y) in sorted(TILES.items()):
         if one := sums.get(key):
             current = ' aria-current="true"' if key == chosen else ""
+            count = "?" if one.unknown and not one.late else f"{one.late:,}" if one.commitments else "–"
             drawn.append(
                 f'<a href="/?estado={key}" class="{one.dye}" transform="translate({x} {y})"{current}>'
                 f"<title>{escape(name_state(key))}: {escape(one.in_words)}</title>{_SQUARE}"
                 f'<text x="19" y="15">{_label_tile(key, one.places)}</text>'
-                f'<text x="19" y="31" class="count">{f"{one.late:,}" if one.commitments else "–"}</text></a>'
+                f'<text x="19" y="31" class="count">{count}</text></a>'
             )
         elif key != ELSEWHERE:
             letters = f'<text x="19" y="23">{_LETTERS[key]}</text>'

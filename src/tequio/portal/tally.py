@@ -198,7 +198,7 @@ def _cut_keys(rows: QuerySet[Jurisdiction] | QuerySet[Commitment]) -> list[list[
 
 def _tally_commitment(verdict: tracking.Verdict, names: str) -> CommitmentTally:
     commitment, strip = verdict.commitment, Strip(verdict)
-    plan, place = commitment.plan, commitment.plan.jurisdiction
+    plan, place, score = commitment.plan, commitment.plan.jurisdiction, tracking.score_verdicts([verdict])
     return CommitmentTally(
         commitment_id=commitment.pk,
         jurisdiction_id=place.pk,
@@ -208,6 +208,8 @@ def _tally_commitment(verdict: tracking.Verdict, names: str) -> CommitmentTally:
         reported_due_on=verdict.on - timedelta(days=verdict.reported_delay) if verdict.reported_delay else NEVER,
         is_kept=verdict.is_kept,
         is_amended=any(verdict.caveat),
+        **{name: getattr(score, name) for name in PlaceTally.SUMMED},
+        reported_until=verdict.until,
         place_words=_fold_name(place),
         plan_words=fold(plan.name),
         answerer_words=names,
@@ -235,9 +237,14 @@ def _tally_places(keys: Collection[int]) -> Iterable[PlaceTally]:
     counted = CommitmentTally.objects.filter(jurisdiction__in=keys).order_by(
         "due_on", "-reported_due_on", "is_kept", "commitment_id"
     )
-    columns = ("jurisdiction", "commitment", "due_on", "reported_due_on", "is_kept", "is_amended")
-    for place, key, due_on, reported_due_on, is_kept, is_amended in counted.values_list(*columns):
+    columns = ("jurisdiction", "commitment", "due_on", "reported_due_on", "is_kept", "is_amended", "reported_until")
+    for place, key, due_on, reported_due_on, is_kept, is_amended, until, *more in counted.values_list(
+        *columns, *PlaceTally.SUMMED
+    ):
         row = found[place]
+        row.reported_until = tracking.find_until([until, row.reported_until]) if row.commitments else until
+        for name, count in zip(PlaceTally.SUMMED, more, strict=True):
+            setattr(row, name, getattr(row, name) + count)
         row.due_on = min(row.due_on, due_on)
         row.reported_due_on = min(row.reported_due_on, reported_due_on)
         row.commitments += 1
@@ -252,7 +259,11 @@ def _sum_state(state: str, zone: str, today: date) -> None:
     here = {"state": state, "time_zone": zone}
     StateTally.objects.filter(**here).delete()
     sums = PlaceTally.objects.filter(**here).aggregate(
-        places=Count("pk"), commitments=Sum("commitments"), kept=Sum("kept"), amended=Sum("amended")
+        places=Count("pk"),
+        commitments=Sum("commitments"),
+        kept=Sum("kept"),
+        amended=Sum("amended"),
+        unknown=Sum("unknown"),
     )
     if sums["places"]:
         late, unreported = _count_late(state, zone, today)

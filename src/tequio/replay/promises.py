@@ -214,9 +214,7 @@ class Promises:
         until = _read_day(words.get("reported_until"))
         if until is None or self.fold.is_sequel:
             return replace(promise, until=until)
-        ended_on = read_end(words) or date.max
-        ended_on = ended_on.replace(month=12, day=31) if words["precision"] == Precision.YEAR else ended_on
-        if max(ended_on, promise.last_day) < self._find_arrival(plan):
+        if max(read_end(words) or date.max, promise.last_day) < self._find_arrival(plan):
             return replace(promise, until=until)
         self.stopped[plan] = str(until)
         return promise

@@ -52,7 +52,7 @@ from tequio.tracking.links import queries as links
 from tequio.tracking.links import tasks
 from tequio.tracking.links.slots import fill_links
 from tequio.tracking.models import Evidence
-from tequio.tracking.queries import figures, rows
+from tequio.tracking.queries import rows
 from tequio.tracking.queries.citing import cite_dataset
 from tequio.tracking.queries.duties import DUTY_SOURCES
 from tequio.tracking.queries.evidence import select_addresses
@@ -60,8 +60,9 @@ from tequio.tracking.queries.findable import findable_evidence
 from tequio.tracking.queries.lateness import DatedRow
 from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.notes import find_noted_change, list_cited_notes
+from tequio.tracking.queries.summaries import summarise_things
 from tequio.tracking.queries.word_page import commitments_within, say_words_in_short, tell_word
-from tequio.tracking.vocab import LATE_UNREPORTED, STANDING_WORDS
+from tequio.tracking.vocab import LATE_UNREPORTED, STANDING_WORDS, UNREPORTED
 from tequio.web.printouts import printers
 
 # Kept because 0.2.0 offered it.
@@ -127,6 +128,7 @@ def fill() -> None:
     people.duties.add(*DUTY_SOURCES, formats.format_duties, queries.period_duties, links.link_duties)
     people.duties.add(queries.unjudged_duties, evaluation_duties, errand_duties)
     notices.within.add(commitments_within)
+    notices.sentences.add(summarise_things)
     people.word_pages.add(tell_word)
     people.short_words.add(say_words_in_short)
     people.abilities.add(lambda: ABILITIES)
@@ -198,7 +200,8 @@ def leaf_states(milestones: Iterable[int]) -> dict[int, str]:
     for leaf in found.select_related("standing", "key_action", "commitment__plan__jurisdiction"):
         row = DatedRow(leaf, rows.standing_of(leaf), leaf.commitment.plan.jurisdiction.day_of(at))
         is_unreported = row.is_late_unreported and leaf.commitment.is_published
-        words[leaf.pk] = str(LATE_UNREPORTED if is_unreported else STANDING_WORDS[row.standing.code])
+        word = UNREPORTED if row.is_unknown else STANDING_WORDS[row.standing.code]
+        words[leaf.pk] = str(LATE_UNREPORTED if is_unreported else word)
     return words
 
 
@@ -296,14 +299,13 @@ def progress_blocks(commitment: Commitment, at: datetime) -> list[Block]:
     """Say how a commitment is going, and what is missing, for its executive summary."""
     if not commitment.is_published:
         return []
-    progress = figures.progress_of([commitment])[commitment.pk]
-    told = _("%(verified)s %% verified · %(reported)s %% reported") % {
-        "verified": progress.verified_percent,
-        "reported": progress.reported_percent,
-    }
     late = [row for row in rows.leaves_of(commitment, at=at) if row.is_late]
     verdict = queries.verdicts_of([commitment], at=at)[commitment.pk]
-    blocks: list[Block] = [Heading(_("How it is going")), Paragraph(verdict.sentence), Paragraph(told)]
+    told = " ".join(
+        filter(None, [verdict.summary, verdict.is_disputed and _("Somebody disagrees."), verdict.who_answers])
+    )
+    blocks: list[Block] = [Heading(_("How it is going")), Paragraph(told)]
+    blocks += [Paragraph(str(verdict.step_count))] if verdict.steps else []
     for heading, is_unreported in ((f"{LATE_UNREPORTED}:", True), (_("Overdue:"), False)):
         if own := [row for row in late if row.is_late_unreported == is_unreported]:
             names = [row.milestone.short + (f" ({why})" if (why := row.reason_of_delay) else "") for row in own]

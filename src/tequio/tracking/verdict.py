@@ -159,6 +159,7 @@ class Case:
     separates_unreported: bool = True
     # What each amendment in force changed, the oldest first.
     amendments: Sequence[Mapping[str, Any]] = ()
+    until: date | None = None  # the last day of information of its plan, if that is a past one
 
     @property
     def caveat(self) -> Caveat:
@@ -276,6 +277,8 @@ class Case:
     def headline(self) -> str:
         if self.is_unknown:
             return _("No report says whether it was completed.")
+        if self.until and self.code not in (*DONE, Outcome.FAILED, Outcome.NO_STEPS):
+            return _("At its last report it was not completed.")
         if not self.is_late_unreported:
             return str(HEADLINES[self.code])
         if self.unreported in (0, self.steps) or (self._is_past and not self._is_reported):
@@ -331,8 +334,7 @@ class Case:
         moved = _find_latest(*(one.end for one in self.parts if not one.is_finished))
         if moved and moved.last > due.last and moved.last >= self.on:
             return _("it was due %(when)s, and is now due %(then)s") % (said | {"then": say_when(moved)})
-        is_over = self._is_past or any(one.is_unknown for one in self.parts)
-        return (_("it was due %(when)s") if is_over else _("it is due %(when)s")) % said
+        return (_("it was due %(when)s") if self._is_past or self.until else _("it is due %(when)s")) % said
 
     def _say_how_far(self) -> str:
         counts = {"n": self.kept, "all": self.steps}

@@ -188,6 +188,28 @@ LATE_UNREPORTED_FIELD = column(
     "Its date passed and nobody reported on what was due; the other columns count it as late",
     heading=("Pasó su fecha, sin informe", "Past its date, no report"),
 )
+UNTIL_FIELD = column(
+    "reported_until",
+    "date",
+    "De un plan pasado: el día al que se juzga. Lo que nadie informó no cuenta como atrasado",
+    "Of a past plan: the day as of which it is judged. What nobody reported on does not count as late",
+    heading=("Con información hasta el", "With information up to"),
+)
+SUMMARY_FIELD = column(
+    "summary",
+    "text",
+    "Cómo va y a qué fecha, en la misma frase que su página",
+    "How it stands and as of when, in the same sentence as its page",
+    heading=("En una frase", "In a sentence"),
+)
+DELAY_OF_FIELD = column(
+    "delay_of",
+    "code",
+    "De quién son los días de atraso; vacío si no hay",
+    "Whose days of delay they are; empty without any",
+    heading=("El atraso es de", "The delay is of"),
+    codes=(("milestone", _("Its oldest unfinished milestone")), ("commitment", _("The commitment itself"))),
+)
 
 
 NO_MILESTONE = _("No milestone of a published commitment can take this from you as evidence.")

@@ -1,6 +1,15 @@
 """Reads of who follows what."""
 
-from tequio.notices.queries.news import Summary, newest_stable_entry, news_of, readers_due, summaries, within
+from tequio.notices.queries.news import (
+    Summary,
+    list_sentences,
+    newest_stable_entry,
+    news_of,
+    readers_due,
+    sentences,
+    summaries,
+    within,
+)
 from tequio.notices.queries.readers import (
     count_followers,
     follow_by_token,

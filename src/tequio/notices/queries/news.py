@@ -18,6 +18,8 @@ from tequio.record import queries as record
 
 # Filled by the rooms above: which subjects of the record lie inside some followed ones (a plan's commitments).
 within: Slot[[Iterable[str]], Mapping[str, Iterable[str]]] = Slot("notices.within")
+# Filled by the rooms above: how some things stand at an instant, each in its sentence.
+sentences: Slot[[Iterable[str], datetime], Mapping[str, str]] = Slot("notices.sentences")
 
 
 @dataclass(frozen=True)
@@ -117,3 +119,12 @@ def news_of(reader: Reader, *, after: int, until: int) -> tuple[list[News], int]
         told.setdefault(line.subject_urn, []).append(line)
     news = [News(rows[0].subject, rows) for rows in told.values() if rows[0].subject]
     return news, max(0, len(lines) - MOST_LINES)
+
+
+def list_sentences(reader: Reader, news: Iterable[News], at: datetime) -> list[tuple[record.Resolved, str]]:
+    """Return how the things stand that somebody follows, and those that have news."""
+    followed = reader.follows.filter(confirmed_at__isnull=False).order_by("pk").values_list("subject", flat=True)
+    urns = list(dict.fromkeys([*followed[:MOST_LINES], *(one.lines[0].subject_urn for one in news)]))
+    said = {urn: words for answer in sentences.ask(urns, at) for urn, words in answer.items()}
+    things = record.resolve(list(said))
+    return [(things[urn], said[urn]) for urn in urns if urn in things]

@@ -15,7 +15,6 @@ from tequio.kit.days import write_day
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.vocab import State
-from tequio.portal.queries.front import plans_in_force
 from tequio.tracking import queries as tracking
 from tequio.tracking.queries.course import Course
 from tequio.tracking.queries.word import words_of
@@ -82,12 +81,12 @@ def _find_commitment_card(place: Jurisdiction, public_id: str, at: datetime) -> 
     verdict = tracking.verdicts_of([one], at=at)[one.pk]
     return Card(
         place=place,
-        on=place.day_of(at),
+        on=verdict.on,
         url=one.get_absolute_url(),
         above=f"{place.name} · {one.plan.name}",
         title=one.title,
         headline=verdict.headline,
-        detail=verdict.detail + " " + _("Somebody disagrees.") if verdict.is_disputed else verdict.detail,
+        detail=verdict.explanation + (" " + _("Somebody disagrees.") if verdict.is_disputed else ""),
         dye=verdict.dye,
         answerers=verdict.who_answers,
         rows=[Row("", verdict.threads)] if verdict.steps else [],
@@ -106,7 +105,7 @@ def _find_plan_card(place: Jurisdiction, public_id: str, at: datetime) -> Card |
 
 
 def _make_place_card(place: Jurisdiction, at: datetime) -> Card:
-    plans = plans_in_force(place, place.day_of(at))
+    plans = list(place.plans.filter(state=State.PUBLISHED).order_by("-start", "-pk"))
     return _make_score_card(
         place,
         plans,
@@ -125,12 +124,12 @@ def _make_score_card(
     some = _("%(n)s of %(all)s, the most overdue first") if score.late else _("%(n)s of its %(all)s commitments")
     return Card(
         place=place,
-        on=place.day_of(at),
+        on=score.until or place.day_of(at),
         url=url,
         above=above,
         title=title,
         headline=score.headline if verdicts else _("No commitment has been published yet") + ".",
-        detail=f"{score.lateness} {score.waiting}".strip() if verdicts else "",
+        detail=score.explanation if verdicts else "",
         dye="" if score.late else score.dye,
         is_warning=bool(score.late),
         undrawn=[thread for one in verdicts[ROWS:] for thread in one.threads],
@@ -147,12 +146,12 @@ def _find_institution_card(place: Jurisdiction, public_id: str, at: datetime) ->
     word = words_of([one], at=at)[one.pk]
     return Card(
         place=place,
-        on=place.day_of(at),
+        on=word.until or place.day_of(at),
         url=one.get_absolute_url(),
         above=place.name,
         title=one.name,
         headline=word.headline,
-        detail=word.detail,
+        detail=word.explanation,
         dye="" if word.late else word.dye,
         is_warning=bool(word.late),
         rows=[Row("", word.threads)] if word.steps else [],

@@ -16,7 +16,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.kit.prepared import prepared
-from tequio.kit.text import fold, list_words
+from tequio.kit.text import fold
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.portal import states
@@ -42,6 +42,16 @@ class Sums:
     late: int = 0
     unreported: int = 0  # a part of `late`
     amended: int = 0  # those whose headline has a caveat
+    unknown: int = 0  # of past plans, of which no report says whether they were kept
+
+    @property
+    def unknown_in_words(self) -> str:
+        said = ngettext(
+            "%(n)s is of a past plan, and no report says whether it was completed.",
+            "%(n)s are of past plans, and no report says whether they were completed.",
+            self.unknown,
+        )
+        return said % {"n": f"{self.unknown:,}"} if self.unknown else ""
 
     @property
     def amended_in_words(self) -> str:
@@ -59,13 +69,18 @@ class Sums:
     def dye(self) -> str:
         """How late they are, as the map shows it."""
         if not self.late:
-            return "none-late" if self.commitments else "bare"
+            return "not-known" if self.unknown else "none-late" if self.commitments else "bare"
         return "most-late" if 2 * self.late >= self.commitments else "some-late"
 
     @cached_property
     def in_words(self) -> str:
         if not self.commitments:
             return _("nothing published")
+        if self.unknown and not self.late:
+            return _("no delay is on record; %(n)s of %(all)s with no report") % {
+                "n": f"{self.unknown:,}",
+                "all": f"{self.commitments:,}",
+            }
         counts = {"late": f"{self.reported_late or self.late:,}", "all": f"{self.commitments:,}"}
         if self.unreported and not self.reported_late:
             said = _("In %(late)s of %(all)s, a milestone is past its date with no report")
@@ -95,16 +110,8 @@ class Strip:
 
     @property
     def delay(self) -> str:
-        """How late it is, as people say it, and never more than it is."""
-        due, today = self.due_on, self.verdict.on
-        months = (today.year - due.year) * 12 + today.month - due.month - (today.day < due.day)
-        if months < 3:
-            return format_delay(self.days, self.verdict.is_delay_unreported)
-        years, months = divmod(months, 12)
-        parts = [ngettext("%(n)s year", "%(n)s years", years) % {"n": years}] if years else []
-        parts += [ngettext("%(n)s month", "%(n)s months", months) % {"n": months}] if months else []
-        said = _("due %(time)s ago") if self.verdict.is_delay_unreported else _("%(time)s overdue")
-        return said % {"time": list_words(parts, _("and"))}
+        """Its days in words; `verdict.delay_in_words` says whose they are."""
+        return format_delay(self.days, self.verdict.is_delay_unreported)
 
 
 @dataclass(frozen=True)
@@ -116,6 +123,7 @@ class Band:
     sums: Sums
     strips: Sequence[Strip]
     joined: int  # in how many commitments of other places it takes part
+    score: tracking.Score | None = None
 
     @property
     def more(self) -> int:
@@ -125,7 +133,7 @@ class Band:
 def add_up(counted: Iterable[StateTally], state: str = "") -> Sums:
     """Return the sums of the whole site, or of one state."""
     rows = [
-        (one.places, one.commitments, one.kept, one.late, one.unreported, one.amended)
+        (one.places, one.commitments, one.kept, one.late, one.unreported, one.amended, one.unknown)
         for one in counted
         if state in ("", one.state)
     ]
@@ -203,9 +211,16 @@ def weave(places: Iterable[PlaceTally], counted: Sequence[StateTally], *, at: da
             sums=replace(Sums(1, row.commitments, row.kept, *counts.get(row.pk, ())), amended=row.amended),
             strips=[strips[key] for key in shown[row.pk] if key in strips],
             joined=len({one.commitment_id for one in joined[row.pk]}),
+            score=_score_place(row, *counts.get(row.pk, (0, 0)), on=named[row.pk].day_of(at)),
         )
         for row in rows
     ]
+
+
+def _score_place(row: PlaceTally, late: int, unreported: int, *, on: date) -> tracking.Score:
+    """Return what the page of a place counts by judging each of its commitments."""
+    counts = {name: getattr(row, name) for name in ("kept", "amended", *PlaceTally.SUMMED)}
+    return tracking.Score(row.commitments, late=late, unreported=unreported, until=row.reported_until, on=on, **counts)
 
 
 def _share_strips(rows: Sequence[PlaceTally]) -> dict[int, list[int]]:

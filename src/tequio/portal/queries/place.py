@@ -12,7 +12,7 @@ from tequio.kit.prepared import prepared
 from tequio.people.models import Jurisdiction
 from tequio.plans.models import Share
 from tequio.portal import states
-from tequio.portal.queries.front import CARDS, plans_in_force
+from tequio.portal.queries.front import CARDS, PLANS
 from tequio.portal.queries.joined import find_joined
 from tequio.record import queries as record
 from tequio.tracking import queries as tracking
@@ -35,7 +35,7 @@ class ShownPlan:
 
 @dataclass(frozen=True)
 class Front:
-    """A place's plans in force and their score; how many places lie inside it, and they themselves if they are few.
+    """A place's plans in force, and the score of all its plans; how many places lie inside it, and a few themselves.
 
     `state` is the key of the state that it is or lies in: with its name, it tells the place from all others.
     """
@@ -48,11 +48,13 @@ class Front:
     moved: Sequence[StatusChange]
     joined: Sequence[Share]
     mark: record.Mark | None
+    counted_plans: int = 0  # of how many plans its score is
 
 
 def front_of(place: Jurisdiction, *, at: datetime) -> Front:
     """Gather the front page of a place, in a fixed number of queries."""
-    glances = tracking.glance_at_plans(plans_in_force(place, place.day_of(at)), at=at)
+    every, today = tracking.glance_at_place(place, at=at), place.day_of(at)
+    glances = [one for one in every if one.plan.start <= today <= one.plan.ends_on][:PLANS] or every[:1]
     plans = [
         ShownPlan(one, one.verdicts[:CARDS], len(one.verdicts[CARDS:]), tracking.count_unproven(one.plan))
         for one in glances
@@ -61,7 +63,8 @@ def front_of(place: Jurisdiction, *, at: datetime) -> Front:
     inside = place.children.count()
     return Front(
         plans=plans,
-        score=tracking.score_verdicts([verdict for one in glances for verdict in one.verdicts]),
+        score=tracking.score_plans(every),
+        counted_plans=sum(bool(one.verdicts) for one in every),
         state=states.find_key(place),
         inside=inside,
         children=list(place.children.order_by("name")) if 0 < inside <= NAMED else [],

@@ -58,7 +58,7 @@ def test_a_card_says_what_the_page_says(world: SimpleNamespace, at: datetime) ->
     verdict = tracking.verdicts_of([world.lab], at=at)[world.lab.pk]
     card = read(f"{world.lab.get_absolute_url()}tarjeta/")
 
-    assert verdict.sentence in " ".join(card.text_content().split())
+    assert f"{verdict.summary} {verdict.who_answers}" in " ".join(card.text_content().split())
     assert len(card.xpath('//*[@role="img"]/i')) == verdict.steps
 
 

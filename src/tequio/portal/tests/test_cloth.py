@@ -65,14 +65,8 @@ def test_the_front_page_says_one_number_and_shows_the_most_delayed_first(world: 
 
     assert "En 4 de 6 compromisos, algún paso venció sin informe." in text
     assert places("/") == ["León", "Nuevo León", "Celaya", "Sonora", "Guanajuato"]
-    assert re.findall(
-        r'<b class="is-late">(?:Algún paso venció|Pasó su fecha,) sin informe: venció hace (.*?)<', html
-    ) == [
-        "4 años y 4 meses",
-        "3 años y 1 mes",
-        "3 meses",
-        "1 día",
-    ]
+    days = re.findall(r"Su primer paso sin informe venció hace (.*?)\.", text)
+    assert days == ["1,593 días", "1,138 días", "104 días", "1 día"]
     assert "¿Qué te prometieron?" in text
     assert 'action="/buscar/"' in html
     assert re.search(r'href="/atrasados.xlsx"[^>]*>Todo lo atrasado o sin informe, en Excel', html)

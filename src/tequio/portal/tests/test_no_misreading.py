@@ -84,7 +84,7 @@ def test_silence_is_not_told_as_not_started(world: SimpleNamespace, at: datetime
 def test_days_of_delay_say_since_when_they_count(world: SimpleNamespace, address: str, at: datetime) -> None:
     assert "su primer paso sin informe venció el 28 de febrero de 2023" in read(address)
     worlds.report(worlds.milestone(world.lab, "Reglas"), "in-progress", world.liaison, at)
-    assert "104 días de atraso su paso más atrasado venció el 28 de febrero de 2023" in read(address)
+    assert "Su paso más atrasado lleva 104 días de atraso." in read(address)
 
 
 def test_a_workbook_has_whole_headings_names_and_words(world: SimpleNamespace) -> None:

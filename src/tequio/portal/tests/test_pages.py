@@ -58,7 +58,7 @@ def test_a_place_shows_its_plan_what_moved_what_is_late_and_how_to_take_part(wor
     html = client.get("/nl/").content.decode()
     text = read(client, "/nl/")
 
-    assert "7 % verified" in text
+    assert "1 of 21 milestones verified" in text
     assert world.lab.title in text
     assert (
         "None of its 2 commitments counts as completed. In each of the 2, a milestone is past its date with no report."

@@ -63,12 +63,12 @@ def add_commitment(world: SimpleNamespace, title: str) -> Commitment:
             (10, 0, 7, 3, 7, 59, 40),
             "3 de sus 10 compromisos se reportan terminados, aún sin verificar."
             " En 7, algún paso venció sin informe."
-            " De los 59 pasos, 40 se reportaron terminados y falta verificarlos.",
+            " Falta verificar 40 pasos que se reportaron terminados.",
         ),
         (
             (2, 0, 0, 0, 0, 9, 7),
             "Ninguno de sus 2 compromisos está cumplido. Ninguno va atrasado."
-            " De los 9 pasos, 7 se reportaron terminados y falta verificarlos.",
+            " Falta verificar 7 pasos que se reportaron terminados.",
         ),
     ],
 )

@@ -123,13 +123,7 @@ def test_sums_and_delays_are_told_as_no_worse_than_they_are():
     with translation.override("en"):
         assert Sums(1, 9, 0, 5, 2).in_words.startswith("3 of 9 are overdue; ")
         assert Sums(1, 9, 0, 2, 2).in_words.startswith("In 2 of 9,")
-        for days, words in (
-            (91, "91 days"),
-            (92, "3 months overdue"),
-            (364, "11 months overdue"),
-            (365, "1 year overdue"),
-            (396, "1 year and 1 month overdue"),
-        ):
+        for days, words in ((1, "1 day overdue"), (92, "92 days overdue"), (1396, "1,396 days overdue")):
             verdict = SimpleNamespace(delay=days, on=date(2023, 6, 12), is_delay_unreported=False)
             assert words in cloth.Strip(verdict).delay
 

@@ -81,11 +81,14 @@ def test_every_page_of_a_plan_without_reports_says_so(world: SimpleNamespace, at
 
 def test_the_site_and_the_place_count_a_mixed_plan_alike(world: SimpleNamespace, at: datetime) -> None:
     worlds.report(worlds.milestone(world.lab, "Convenios"), "in-progress", world.liaison, at)
-    assert read("/?page=1").count("En los 2 compromisos, algún paso venció sin informe.") == 2
+    assert "En los 2 compromisos, algún paso venció sin informe." in read("/?page=1")
+    for address in ("/?page=1", "/nl/"):
+        assert "cuenta como cumplido. En los 2, algún paso venció sin informe." in read(address)
 
     with clock.frozen(DUE):  # the reported step has fallen due too
-        assert read("/?page=1").count("1 de 2 compromisos va atrasado. En 1 más, algún paso venció sin informe.") == 2
-        assert "1 va atrasado. En 1 más, algún paso venció sin informe." in read("/nl/")
+        assert "1 de 2 compromisos va atrasado. En 1 más, algún paso venció sin informe." in read("/?page=1")
+        for address in ("/?page=1", "/nl/"):
+            assert "1 va atrasado. En 1 más, algún paso venció sin informe." in read(address)
         assert "y 1 está atrasado; 3 pasaron su fecha, sin informe." in read(world.lab.get_absolute_url())
     with clock.frozen(DUE.replace(year=2025)):
         assert "1 paso va atrasado; 6 más pasaron su fecha, sin informe." in read(world.lab.get_absolute_url())

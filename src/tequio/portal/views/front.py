@@ -36,7 +36,7 @@ def place(request: Request) -> HttpResponse:
         moved=front.moved,
         sections=describe_sections(request, MenuEntry.COMMITMENTS),
         aspects=keep_used(filter(None, place_aspects.ask(here))),
-        description=f"{here.name}. {front.score.sentence}" if front.score.count else "",
+        description=f"{here.name}. {front.score.summary}" if front.score.count else "",
         feed_url=reverse("record:feed") + "?" + urlencode({"lugar": here.public_id}),
         **sharing(request.path),
     )

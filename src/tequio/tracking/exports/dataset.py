@@ -22,7 +22,7 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.queries.evidence import accepted_and_public
 from tequio.tracking.queries.inherited import find_turns
 from tequio.tracking.queries.periods import periods_of, public_leaves
-from tequio.tracking.vocab import LATE_UNREPORTED_FIELD, Left, Outcome
+from tequio.tracking.vocab import DELAY_OF_FIELD, LATE_UNREPORTED_FIELD, SUMMARY_FIELD, UNTIL_FIELD, Left, Outcome
 from tequio.web.downloads import Record
 
 _PLAN, _COMMITMENT = tables.MILESTONE_FIELDS[:2]
@@ -35,6 +35,8 @@ _PLAN_FIELDS = (
     _STARTS,
     _ENDS,
     column("description", "text", "En pocas palabras", "In a few words"),
+    UNTIL_FIELD,
+    SUMMARY_FIELD,
 )
 _COMMITMENT_FIELDS = (
     _COMMITMENT,
@@ -60,6 +62,9 @@ _COMMITMENT_FIELDS = (
         "Overdue steps without a report; part of steps_late",
     ),
     tables.AMENDED_FIELDS[0],
+    UNTIL_FIELD,
+    DELAY_OF_FIELD,
+    SUMMARY_FIELD,
 )
 _PARTY_FIELDS = (
     _COMMITMENT,
@@ -143,8 +148,11 @@ def _public_commitments(plan: ActionPlan) -> QuerySet[Commitment]:
     return plan.commitments.filter(state=State.PUBLISHED).order_by("order", "pk")
 
 
-def _read_plan(plan: ActionPlan, _at: datetime) -> list[Record]:
-    return [{"name": plan.name, "starts_on": plan.start, "ends_on": plan.ends_on, "description": plan.description}]
+def _read_plan(plan: ActionPlan, at: datetime) -> list[Record]:
+    told = {"reported_until": plan.reported_until, "summary": queries.glance_at_plans([plan], at=at)[0].score.summary}
+    return [
+        {"name": plan.name, "starts_on": plan.start, "ends_on": plan.ends_on, "description": plan.description, **told}
+    ]
 
 
 def _read_commitments(plan: ActionPlan, at: datetime) -> Iterator[Record]:
@@ -169,6 +177,9 @@ def _read_commitments(plan: ActionPlan, at: datetime) -> Iterator[Record]:
             "is_late_unreported": verdict.is_late_unreported,
             "steps_late_unreported": verdict.unreported,
             "caveat": verdict.caveat_in_words,
+            "reported_until": verdict.until,
+            "delay_of": verdict.delay_of,
+            "summary": verdict.summary,
         }
 
 

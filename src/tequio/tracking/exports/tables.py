@@ -15,7 +15,7 @@ from tequio.plans.queries import read_caveat, write_caveat
 from tequio.plans.vocab import AmendmentKind
 from tequio.tracking.models import StatusChange
 from tequio.tracking.queries import CommitmentProgress, LeafRow, LineDetail
-from tequio.tracking.vocab import LATE_UNREPORTED, LATE_UNREPORTED_FIELD, STANDING_CODES, UNREPORTED, Cause
+from tequio.tracking.vocab import LATE_UNREPORTED, LATE_UNREPORTED_FIELD, STANDING_CODES, UNREPORTED, UNTIL_FIELD, Cause
 from tequio.web.downloads import Record
 
 
@@ -45,6 +45,7 @@ AMENDED_FIELDS = (
         "Milestones that an amendment dropped from the commitment, and that no longer count: ids split by ;",
         heading=("Hitos que se quitaron", "Dropped milestones"),
     ),
+    UNTIL_FIELD,
 )
 MILESTONE_FIELDS = (
     column("plan", "id", "Identificador del plan", "Plan's id"),
@@ -308,7 +309,8 @@ def describe_amended(commitment: Commitment) -> Record:
         gone = [key for key in gone if key not in one["added"]]
         gone += () if one["kind"] == AmendmentKind.SPLIT else one["dropped"]
     ids = (name.id for name in map(urn.parse, gone) if name.kind == "milestone")
-    return {"caveat": write_caveat(read_caveat(commitment.amended)), "dropped_milestones": "; ".join(ids)}
+    caveat, until = write_caveat(read_caveat(commitment.amended)), commitment.plan.reported_until
+    return {"caveat": caveat, "dropped_milestones": "; ".join(ids), "reported_until": until}
 
 
 def _milestone_record(row: LeafRow) -> Record:

@@ -54,7 +54,15 @@ from tequio.tracking.queries.figures import (
     progress_of,
 )
 from tequio.tracking.queries.gaps import find_gaps
-from tequio.tracking.queries.glance import Glance, Score, glance_at_plans, score_verdicts, sort_by_delay
+from tequio.tracking.queries.glance import (
+    Glance,
+    Score,
+    glance_at_place,
+    glance_at_plans,
+    score_plans,
+    score_verdicts,
+    sort_by_delay,
+)
 from tequio.tracking.queries.inherited import answer_today, find_inheritances, trace_successions
 from tequio.tracking.queries.lists import (
     is_public,
@@ -122,6 +130,7 @@ from tequio.tracking.queries.snapshots import (
     read_closing,
     snapshot_of,
 )
+from tequio.tracking.queries.step_counts import find_until
 from tequio.tracking.queries.steps import Objection, find_objections, list_steps
 from tequio.tracking.queries.talk import origins_aspect, plan_questions_aspect, plan_review_aspect, questions_aspect
 from tequio.tracking.queries.tracks import (

@@ -40,8 +40,20 @@ class Course:
         due, reported = self.curve.count_on(self.curve.today).promised, len(self.curve.reported)
         promise = ngettext("By today %(n)s milestone was due", "By today %(n)s milestones were due", due)
         done = ngettext("%(n)s is reported as finished", "%(n)s are reported as finished", reported)
+        if self.plan.reported_until:
+            promise = ngettext(
+                "By the last report %(n)s milestone was due", "By the last report %(n)s milestones were due", due
+            )
+        if (verified := len(self.curve.verified)) and verified == reported:
+            done = ngettext("%(n)s is finished and verified", "%(n)s are finished and verified", reported)
+        elif verified:
+            done += ngettext(", %(verified)s of them verified", ", %(verified)s of them verified", verified)
         first = promise % {"n": f"{due:,}"} if due else _("No milestone is due yet")
-        second = done % {"n": f"{reported:,}"} if reported else _("none is reported as finished")
+        second = (
+            done % {"n": f"{reported:,}", "verified": f"{verified:,}"}
+            if reported
+            else _("none is reported as finished")
+        )
         return f"{first}; {second}"
 
     @property
@@ -59,13 +71,13 @@ class Course:
         """The SVG, in the reader's language."""
         words = self.words
         counted = ", ".join(f"{len(getattr(self.curve, name)):,} {words[name]}" for name in SERIES)
-        words |= {"today": _("Today"), "summary": f"{self.finding}. {counted}."}
+        words |= {"today": name_last_day(self.plan), "summary": f"{self.finding}. {counted}."}
         return mark_safe(draw_curve(self.curve, words, [str(name).lower().rstrip(".") for name in MONTHS_3.values()]))
 
     @property
     def table(self) -> SafeString:
         """The rows of its table: a day, and the three counts."""
-        today = _("Today").lower()
+        today = name_last_day(self.plan).lower()
         rows = (
             (
                 write_digits(day) + (f" ({today})" if day == self.curve.today else ""),
@@ -74,6 +86,11 @@ class Course:
             for day, *counts in self.curve.table
         )
         return format_html_join("", '<tr><th scope="row">{}</th><td>{}</td><td>{}</td><td>{}</td></tr>', rows)
+
+
+def name_last_day(plan: ActionPlan) -> str:
+    """Name the day up to which the drawings of a plan go."""
+    return _("Last report") if plan.reported_until else _("Today")
 
 
 def course_of(plan: ActionPlan, *, at: datetime) -> Course:

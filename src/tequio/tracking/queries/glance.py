@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import date, datetime
 from functools import cached_property
 
@@ -13,11 +13,13 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.kit.prepared import prepared
+from tequio.people.models import Jurisdiction
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.plans.vocab import State
 from tequio.tracking import progress
 from tequio.tracking.queries.figures import Measured, figures_of
-from tequio.tracking.queries.verdicts import Verdict, format_amended, verdicts_of, write_until
+from tequio.tracking.queries.step_counts import StepCount, count_parts, find_until, write_as_of
+from tequio.tracking.queries.verdicts import Verdict, format_amended, verdicts_of
 from tequio.tracking.verdict import format_late_steps, format_unreported_commitments
 from tequio.tracking.vocab import Outcome
 
@@ -41,6 +43,7 @@ class Score:
     amended: int = 0  # those whose headline has a caveat
     unknown: int = 0  # of a past plan, of which no report says whether they were kept
     until: date | None = None  # the last day of information, if all are of past plans
+    on: date | None = field(default=None, compare=False)
 
     @property
     def dye(self) -> str:
@@ -78,7 +81,7 @@ class Score:
                 "No report says whether its %(all)s commitments were completed.",
                 self.count,
             )
-        elif self.unreported or self.unknown:
+        elif self.unreported or self.unknown or self.until:
             said = ngettext(
                 "Its only commitment does not count as completed.",
                 "None of its %(all)s commitments counts as completed.",
@@ -96,7 +99,7 @@ class Score:
         late = self.late - self.unreported
         if self.count in (self.kept, self.claimed):
             return ""
-        if not self.late and self.unknown:
+        if not self.late and (self.unknown or self.until):
             return ""
         if not self.late:
             return _("It is not overdue.") if self.count == 1 else _("None is overdue.")
@@ -116,7 +119,26 @@ class Score:
 
     @property
     def waiting(self) -> str:
-        """What the two sentences leave out: what nobody has checked yet, and the rest of a mixed count."""
+        """What the two sentences leave out, and up to when past plans have information."""
+        return f"{self._write_rest()} {write_as_of(None, self.until)}".strip()
+
+    @property
+    def closing(self) -> str:
+        """What follows the headline and the lateness in its summary."""
+        return f"{self._write_rest()} {write_as_of(self.on, self.until)}".strip()
+
+    @property
+    def explanation(self) -> str:
+        """What follows the headline in its summary."""
+        return f"{self.lateness} {self.closing}".strip()
+
+    @property
+    def summary(self) -> str:
+        """The one sentence of a place or a plan, wherever it stands; nothing where there is no commitment."""
+        return f"{self.headline} {self.explanation}" if self.count else ""
+
+    def _write_rest(self) -> str:
+        """Tell what nobody has checked yet, and the rest of a mixed count."""
         found = []
         if self.kept and self.claimed:
             said = ngettext(
@@ -133,14 +155,14 @@ class Score:
             found.append(said % {"n": f"{rest:,}"})
         if self.claimed_steps and not self.kept and self.claimed < self.count < self.steps:
             said = ngettext(
-                "Of the %(all)s milestones, %(n)s is awaiting verification after being reported as finished.",
-                "Of the %(all)s milestones, %(n)s are awaiting verification after being reported as finished.",
+                "%(n)s milestone that was reported as finished awaits verification.",
+                "%(n)s milestones that were reported as finished await verification.",
                 self.claimed_steps,
             )
-            found.append(said % {"n": f"{self.claimed_steps:,}", "all": f"{self.steps:,}"})
+            found.append(said % {"n": f"{self.claimed_steps:,}"})
         if self.amended:
             found.append(format_amended(self.amended))
-        return " ".join([*found, write_until(self.until)]).strip()
+        return " ".join(found)
 
     @property
     def sentence(self) -> str:
@@ -158,6 +180,10 @@ class Glance(Measured):
     @cached_property
     def score(self) -> Score:
         return score_verdicts(self.verdicts)
+
+    @property
+    def step_count(self) -> StepCount:
+        return count_parts(part for one in self.verdicts for part in one.step_parts)
 
     @property
     def late_steps(self) -> int:
@@ -184,6 +210,16 @@ def glance_at_plans(plans: Iterable[ActionPlan], *, at: datetime) -> list[Glance
     ]
 
 
+def glance_at_place(place: Jurisdiction, *, at: datetime) -> list[Glance]:
+    """Do the same with all public plans of a place, the newest first."""
+    return glance_at_plans(place.plans.filter(state=State.PUBLISHED).order_by("-start", "-pk"), at=at)
+
+
+def score_plans(glances: Iterable[Glance]) -> Score:
+    """Count how the commitments of some plans stand."""
+    return score_verdicts([verdict for one in glances for verdict in one.verdicts])
+
+
 @prepared
 def _select_published(plans: list[int]) -> QuerySet[Commitment]:
     return Commitment.objects.filter(plan__in=plans, state=State.PUBLISHED).order_by()
@@ -206,10 +242,10 @@ def sort_by_delay(verdicts: Iterable[Verdict]) -> list[Verdict]:
 
 def score_verdicts(verdicts: Sequence[Verdict]) -> Score:
     """Count how some commitments stand."""
-    days = {one.until for one in verdicts}
     return Score(
         unknown=sum(one.is_unknown for one in verdicts),
-        until=days.pop() if len(days) == 1 else None,
+        until=find_until(one.until for one in verdicts),
+        on=max((one.on for one in verdicts), default=None),
         count=len(verdicts),
         kept=sum(one.is_kept for one in verdicts),
         late=sum(one.delay > 0 for one in verdicts),

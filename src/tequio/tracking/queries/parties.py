@@ -16,6 +16,7 @@ from tequio.tracking.progress import Figures, Line
 from tequio.tracking.queries.figures import CommitmentProgress
 from tequio.tracking.queries.inherited import Turn, credit_step
 from tequio.tracking.queries.rows import LeafRow
+from tequio.tracking.queries.step_counts import StepCount, count_parts, find_part
 from tequio.tracking.verdict import format_late_steps
 from tequio.tracking.vocab import Status
 
@@ -33,6 +34,13 @@ class Workload:
     @property
     def count(self) -> int:
         return len(self.rows)
+
+    @property
+    def step_count(self) -> StepCount:
+        return count_parts(
+            find_part(row.status, is_claim=row.is_claim, is_reported=row.is_confirmed, is_late=row.is_late)
+            for row in self.rows
+        )
 
     @property
     def finished_count(self) -> int:

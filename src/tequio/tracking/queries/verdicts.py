@@ -16,6 +16,7 @@ from django.utils.translation import ngettext
 from tequio.contributions import queries as contributions
 from tequio.kit.cache import cached_in_pages
 from tequio.kit.days import write_day
+from tequio.kit.figures import write_amount
 from tequio.kit.month import Precision, last_day
 from tequio.kit.prepared import prepared
 from tequio.kit.when import When, when
@@ -26,6 +27,7 @@ from tequio.plans.queries.shares import Part, is_complete
 from tequio.plans.vocab import PartyRole, Section, ShareRole
 from tequio.tracking.models import Assessment
 from tequio.tracking.queries.answering import Answerer, choose_leads
+from tequio.tracking.queries.step_counts import DELAYS, StepCount, count_parts, find_part, write_as_of
 from tequio.tracking.verdict import DONE, Case, Step, find_end
 from tequio.tracking.vocab import ORGANISED_SOCIETY, Completion, Status, Track
 from tequio.web.loom import Thread
@@ -45,7 +47,6 @@ class Verdict(Case):
 
     commitment: Commitment
     answerers: tuple[Link, ...]
-    until: date | None = None  # the last day of information of its plan, if that is a past one
     # The rows that name them.
     answering: Sequence[Answerer] = ()
     disputes: tuple[contributions.Dispute, ...] = ()
@@ -75,7 +76,42 @@ class Verdict(Case):
 
     @property
     def detail(self) -> str:
-        return f"{super().detail} {write_until(self.until)}".strip()
+        return f"{super().detail} {write_as_of(None, self.until)}".strip()
+
+    @property
+    def delay_of(self) -> str:
+        """Whose days its delay counts: those of a "milestone", or of the "commitment" since its own end."""
+        return "" if not self.delay else "milestone" if self.days_late else "commitment"
+
+    @property
+    def delay_in_words(self) -> str:
+        """How late it is, and whose days these are; nothing if it is not."""
+        said = DELAYS.get((self.delay_of, self.is_delay_unreported))
+        return said % {"count": self.delay, "n": write_amount(self.delay)} if said is not None else ""
+
+    @property
+    def explanation(self) -> str:
+        """What follows the headline in its summary."""
+        return " ".join(filter(None, [super().detail, self.delay_in_words, write_as_of(self.on, self.until)]))
+
+    @property
+    def summary(self) -> str:
+        """The one sentence of a commitment, wherever it stands."""
+        return f"{self.headline} {self.explanation}"
+
+    @property
+    def step_parts(self) -> list[str]:
+        """In which part of a count each of its steps stands."""
+        return [
+            find_part(
+                one.status, is_claim=one.is_claim, is_reported=one.is_reported, is_late=one.days_late(self.on) > 0
+            )
+            for one in self.parts
+        ]
+
+    @property
+    def step_count(self) -> StepCount:
+        return count_parts(self.step_parts)
 
     @property
     def word(self) -> str:
@@ -141,11 +177,6 @@ class Verdict(Case):
         """All of it as plain text."""
         doubt = _("Somebody disagrees.") if self.is_disputed else ""
         return " ".join(filter(None, [self.headline, self.detail, doubt, self.who_answers]))
-
-
-def write_until(day: date | None) -> str:
-    """Say up to which day a past plan has information; nothing of any other."""
-    return _("With information up to %(day)s.") % {"day": write_day(day)} if day else ""
 
 
 def mark_amended(word: object, caveats: Collection[plans.Caveat]) -> str:

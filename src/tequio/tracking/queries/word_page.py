@@ -41,7 +41,7 @@ def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) 
     return "tracking/institution.html", {
         "word": word,
         "years": count_years(institution, at=at),
-        "description": f"{institution.name}. {word.headline} {word.detail}",
+        "description": f"{institution.name}. {word.summary}",
         "questions": _read_questions(institution, [one.commitment for one in word.stakes], at=at),
         "ask_url": thread_url(place, institution.urn),
         "answer_days": contributions.rules_of(place).answer_days,
@@ -52,8 +52,8 @@ def tell_word(institution: Institution, asked: Mapping[str, Any], at: datetime) 
 
 
 def say_words_in_short(institutions: Collection[Institution], at: datetime) -> dict[int, str]:
-    """Say for the directory how many steps each institution kept, and how many are late."""
-    return {key: word.in_directory for key, word in words_of(institutions, at=at).items()}
+    """Return for the directory the sentence of each institution that answers for some step."""
+    return {key: word.summary if word.steps else "" for key, word in words_of(institutions, at=at).items()}
 
 
 def commitments_within(urns: Iterable[str]) -> dict[str, list[str]]:

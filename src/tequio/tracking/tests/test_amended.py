@@ -251,8 +251,8 @@ def test_the_tables_of_a_plan_end_in_what_was_dropped(story, client_of, name):
     def read_ends():
         table = client_of(None).get(story.lab.plan.get_absolute_url() + name).content.decode("utf-8-sig")
         heading, *rows = csv.reader(io.StringIO(table))
-        assert heading[-2:] == ["caveat", "dropped_milestones"]
-        return {(story.lab.public_id in " ".join(row), *row[-2:]) for row in rows}
+        assert heading[-3:] == ["caveat", "dropped_milestones", "reported_until"]
+        return {(story.lab.public_id in " ".join(row), *row[-3:-1]) for row in rows}
 
     assert read_ends() == {(True, "", ""), (False, "", "")}
     amend(story, "drop", story.last)

@@ -125,7 +125,11 @@ def test_the_official_form_and_the_summary_say_how_it_goes(story, at):
     }
     assert slots.leaf_states(words) == words
     *_head, figures, heading, late = slots.progress_blocks(story.lab, at)
-    assert (figures.text, heading.text) == ("21 % verified · 39 % reported", "Past its date, no report:")
+    assert figures.text == (
+        "1 of 7 milestones verified. The rest: 1 reported as finished, not verified, 1 past its date with no report,"
+        " 2 pending, not overdue and 2 with no report."
+    )
+    assert heading.text == "Past its date, no report:"
     assert late == slots.Items((story.silent.title,))
     put(story.lab, state="draft")
     assert slots.progress_blocks(story.lab, at) == []

@@ -87,4 +87,4 @@ def test_counts_a_step_as_reported_on_its_day_and_as_verified_when_its_evidence_
     assert (course.curve.reported, course.curve.verified) == ([that_day.date()], [later.date()])
     assert (course.curve.promised, course.undated) == (sorted(filter(None, ends)), ends.count(None))
     with translation.override("es"):
-        assert course.finding == f"Hasta hoy debían terminarse {due} pasos; 1 se reporta como terminado"
+        assert course.finding == f"Hasta hoy debían terminarse {due} pasos; 1 está terminado y verificado"

@@ -58,7 +58,7 @@ def test_a_commitment_says_what_was_promised_who_answers_and_how_far_it_is(world
     assert world.lab.title in text
     assert world.lab.lede in text
     assert f"Responsible: {world.institutions.culture.name}" in text
-    assert "14 % verified · 14 % reported" in text.replace("\N{NO-BREAK SPACE}", " ")
+    assert "1 of 7 milestones verified. The rest: " in text
     assert "Convenios con aliadas" in text
     assert "version 1" in text
     assert world.lab.publications.first().sha256 in text

@@ -135,7 +135,8 @@ def test_an_institution_answers_for_its_steps_and_those_that_it_took(story, at):
     assert (own.headline, own.stakes[0].is_lead) == ("It is responsible for 7 milestones, with 1 verified.", True)
     assert (
         " ".join(own.detail.split())
-        == "1 is past its date with no report. 1 is overdue, 4 have no evidence and 1 awaits verification."
+        == "The rest: 1 reported as finished, not verified, 1 running overdue, 1 past its date with no report,"
+        " 1 pending, not overdue and 2 with no report."
     )
     assert_has(found[society.pk], steps=[], detail="It takes part in 2 commitments.", dye="")
     assert_has(found[foreign.pk], headline="It is responsible for one milestone, which is verified.", dye="accepted")

@@ -84,10 +84,10 @@ def test_answers_first_with_its_steps_kept_late_and_unproven(world: SimpleNamesp
         said = read_page(world.culture)
 
     assert (
-        "Es responsable de 7 pasos. Verificados: 1. 5 pasaron su fecha, sin informe."
-        " 5 no tienen evidencia y 1 espera verificación. Pregúntale"
+        "Es responsable de 7 pasos. Verificados: 1. Los demás: 1 reportado como terminado sin verificar"
+        " y 5 vencidos sin informe. Cifras al 12 de junio de 2025. Pregúntale"
     ) in said
-    assert "1 de 7 pasos verificados; 5 pasaron su fecha, sin informe." in said
+    assert "1 de 7 pasos verificados. Los demás: 1 reportado" in said
     assert "Dirección, Unidad de Datos" in said
 
 
@@ -96,12 +96,13 @@ def test_answers_first_with_its_steps_kept_late_and_unproven(world: SimpleNamesp
     [
         ("k", "Es responsable de un paso, ya verificado. Otra persona revisó y aceptó la evidencia."),
         ("kk", "Es responsable de 2 pasos, todos verificados. Otra persona revisó y aceptó la evidencia."),
-        ("l", "Es responsable de un paso, aún sin verificar. 1 está atrasado y 1 no tiene evidencia."),
+        ("l", "Es responsable de un paso, aún sin verificar. De ellos: 1 atrasado."),
         (
             "cc",
-            "Es responsable de 2 pasos y ninguno está verificado aún. Nada está atrasado y 2 esperan verificación.",
+            "Es responsable de 2 pasos y ninguno está verificado aún."
+            " De ellos: 2 reportados como terminados sin verificar.",
         ),
-        ("kp", "Es responsable de 2 pasos. Verificados: 1. Nada está atrasado."),
+        ("kp", "Es responsable de 2 pasos. Verificados: 1. Los demás: 1 pendiente sin atraso."),
         ("", "No es responsable de ningún paso. Ningún compromiso público la menciona."),
     ],
 )
@@ -256,7 +257,7 @@ def test_has_a_tag_that_moves_with_its_steps_elsewhere_its_questions_and_its_pos
         tags += [Client().get(one)["ETag"] for one in (body.get_absolute_url(), "/mexico/instituciones/")]
     before = Client().get(world.culture.get_absolute_url())["ETag"]
 
-    assert (len(set(tags[::2])), len(set(tags[1::2]))) == (3, 1)  # the directory shows neither change
+    assert (len(set(tags[::2])), len(set(tags[1::2]))) == (3, 2)  # the directory shows the report alone
     assert Client().get(world.culture.get_absolute_url(), headers={"if-none-match": before}).status_code == 304
     offices.add_post(institution=world.culture, unit="Archivo", title="Jefatura", actor=world.coordination, at=at)
     assert Client().get(world.culture.get_absolute_url(), headers={"if-none-match": before}).status_code == 200
@@ -280,6 +281,6 @@ def test_asks_no_more_with_ten_times_the_steps_and_the_questions(world: SimpleNa
 def test_stands_in_short_in_the_directory(world: SimpleNamespace, at: datetime) -> None:
     with clock.frozen(at.replace(year=2025)):
         assert (
-            "1 de 7 pasos verificados; 5 pasaron su fecha, sin informe"
+            "Es responsable de 7 pasos. Verificados: 1. Los demás: 1 reportado como terminado sin verificar y 5"
             in Client().get("/nl/instituciones/").content.decode()
         )

@@ -22,6 +22,7 @@ from tequio.plans.vocab import AmendmentState, Horizon, State
 from tequio.record import queries as record
 from tequio.tracking import gantt, queries
 from tequio.tracking.forms import EvidenceSearch, HorizonSearch
+from tequio.tracking.queries.course import name_last_day
 from tequio.tracking.queries.evidence import CITED_DATASET, photographs_of
 from tequio.tracking.views.asked import commitment_of
 from tequio.tracking.views.drawing import gantt_bars, gantt_words
@@ -68,7 +69,12 @@ def _tell_promise(commitment: Commitment, verdict: queries.Verdict) -> dict[str,
     passed = queries.trace_successions(queries.find_inheritances([commitment]), [*named, *verdict.answering])
     today = queries.answer_today(verdict.answering, passed)
     verdict = replace(verdict, answerers=queries.link_answerers(today, commitment.plan.jurisdiction))
-    return {"promise": promise, "successions": passed, "verdict": verdict, "description": verdict.sentence}
+    return {
+        "promise": promise,
+        "successions": passed,
+        "verdict": verdict,
+        "description": f"{verdict.summary} {verdict.who_answers}",
+    }
 
 
 def _tell_how_it_stands(commitment: Commitment, at: datetime) -> dict[str, Any]:
@@ -118,8 +124,9 @@ def calendar(request: Request, public_id: str, slug: str) -> HttpResponse:
     horizons = list(found.objectives.order_by("order", "pk"))
     search = HorizonSearch(request.GET, horizons=horizons)
     leaves = search.narrow_milestones(Milestone.objects.filter(commitment=found))
-    today = found.plan.jurisdiction.day_of(clock.now())
-    drawing = gantt.draw(gantt_bars(queries.leaves(leaves, at=clock.now())), on=today, words=gantt_words())
+    today = found.plan.cap_day(found.plan.jurisdiction.day_of(clock.now()))
+    words = gantt_words() | {"today": name_last_day(found.plan)}
+    drawing = gantt.draw(gantt_bars(queries.leaves(leaves, at=clock.now())), on=today, words=words)
     return page(
         request,
         "tracking/gantt.html",

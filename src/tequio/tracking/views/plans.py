@@ -66,7 +66,7 @@ def plan(request: Request, public_id: str, slug: str) -> HttpResponse:
         aspects=queries.aspects_of_plan(found, request.actor, at),
         may_manage=plan_policies.can_manage_plans(request.actor, request.jurisdiction),
         mark=record.about(found.urn),
-        description=f"{found.name}. {glance.score.sentence}",
+        description=f"{found.name}. {glance.score.summary}",
         **_neighbour_plans(found, request) | sharing(found.get_absolute_url(), is_public=found.is_published),
     )
 

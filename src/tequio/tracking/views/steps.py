@@ -14,6 +14,7 @@ from django.utils.translation import ngettext
 from tequio.kit.month import Precision
 from tequio.plans.models import Commitment
 from tequio.tracking import queries, timeline
+from tequio.tracking.queries.course import name_last_day
 from tequio.tracking.vocab import Status
 from tequio.web.loom import glyph
 from tequio.web.templatetags.tequio import format_delay, period, status_word
@@ -68,7 +69,7 @@ def make_calendar(
         for key, row in zip(spans, rows, strict=True)
     }
     months = [str(name).lower() for name in MONTHS_3.values()]
-    axis = timeline.draw_axis(scale, today=_("Today"), months=months) if scale else ""
+    axis = timeline.draw_axis(scale, today=name_last_day(commitment.plan), months=months) if scale else ""
     today = timeline.draw_today(scale) if scale else ""
     return Calendar(
         mark_safe(axis), mark_safe(today), _explain_marks(spans.values()), _arrange_lines(commitment, rows, lines)
