@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator, Sequence
+from html import unescape
 from pathlib import Path
 from types import SimpleNamespace
 from typing import Any
@@ -16,18 +17,20 @@ from django.utils import translation
 
 from tequio.config.api import root
 from tequio.kit import clock
+from tequio.kit.held import find_held
 from tequio.kit.tongue import Phrase
 from tequio.record import keeper
+from tequio.record.vocab import GAPS
 from tequio.replay.monitor import Asked, watch
 from tequio.replay.words import name_place
 from tests.chance import IS_SOAK, dice
-from tests.contracts.test_shown import every, facts, lists
+from tests.contracts.test_shown import lists
 from tests.house.sources import nobody
 from tests.scenarios import lying
 from tests.scenarios.lies import PLACES, PLANS, PROGRESS, REPORTS, VOICES, Lie
 from tests.scenarios.lies_of_asking import ASKING, DOCUMENTS
 from tests.scenarios.lies_of_figures import FIGURES
-from tests.scenarios.unseen import UNHELD, UNSEEN
+from tests.scenarios.unseen import DERIVED, UNHELD, UNSEEN
 from tests.standing import AT
 
 pytestmark = pytest.mark.slow
@@ -99,11 +102,11 @@ def test_every_lie_is_named_or_owned_up_to(world: SimpleNamespace) -> None:
 def test_the_page_that_says_what_is_proven_owns_up_to_exactly_what_is_unseen(language: str) -> None:
     page = Client(headers={"accept-language": language}).get(reverse("record:proven")).content.decode()
     (owned,) = re.findall(r'<ul id="unseen">(.*?)</ul>', page, re.DOTALL)
-    said = {" ".join(one.split()) for one in re.findall(r"<li>(.*?)</li>", owned, re.DOTALL)}
+    said = {unescape(one) for one in re.findall(r"<li [^>]*>(.*?)</li>", owned, re.DOTALL)}
 
     with translation.override(language):
-        expected = {translation.gettext(lie.sentence) for lie in UNSEEN}
-    assert said == expected
+        assert said == {str(one.sentence) for one in GAPS.values()}
+    assert {lie.gap for lie in UNSEEN} <= set(GAPS)
 
 
 def test_a_report_calls_every_list_in_words() -> None:
@@ -111,21 +114,12 @@ def test_a_report_calls_every_list_in_words() -> None:
 
 
 def test_whatever_the_interface_says_is_held_or_owned_up_to() -> None:
-    owned = {lie.sentence for lie in UNSEEN}
-    held: dict[str, set[str]] = {}
-    for _fact, shown in every(facts()):
-        text = shown.text
-        fields = [*shown.key, *shown.says, *shown.cites, *shown.withheld, *shown.files, *(text.says if text else ())]
-        held.setdefault(shown.where, set()).update(name.split(".")[0] for name in fields)
-        for part in text.parts if text else ():
-            held.setdefault(part.where, set()).update(name.split(".")[0] for name in (*part.says, *part.starts))
     told = {place: {name for names in UNHELD.get(place, ()) for name in names.split()} for place in lists()}
 
     nobody(
         f"{place}.{name} is told by no fact, and by no lie of the table"
         for place, fields in lists().items()
         if place != "entries"  # held whole (replay/entries.py)
-        for name in set(fields) - held.get(place, set()) - told[place] - EVERYWHERE
+        for name in set(fields) - find_held(place).fields - told[place] - EVERYWHERE
     )
-    sentences = {one for fields in UNHELD.values() for one in fields.values()}
-    assert len(sentences - owned) == 1  # what follows from facts
+    assert {one for fields in UNHELD.values() for one in fields.values()} - set(GAPS) == {DERIVED}

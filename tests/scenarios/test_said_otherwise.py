@@ -98,7 +98,8 @@ def test_an_honest_site_is_what_its_record_says(world: SimpleNamespace) -> None:
     counted = {one.code: one.values["n"] for one in found.findings if one.verdict == "MATCHES"}
     assert counted["entries-match"] == Entry.objects.count()
     assert counted["texts-match"] == 3
-    assert counted["pages-match"] == 2 + Milestone.objects.filter(commitment__state="published").count()
+    lists = 4  # whose pages have rows that facts tell
+    assert counted["pages-match"] == 2 + lists + Milestone.objects.filter(commitment__state="published").count()
 
 
 @pytest.mark.soak

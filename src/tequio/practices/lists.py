@@ -65,6 +65,7 @@ CALLS = PublicList(
         HEIR,
     ),
     url=lambda one: one.get_absolute_url(),
+    prepares=queries.hold_all_to_record,
     searched=("title", "objective", "convener__name", "convener__short_name"),
     orders=(Order(_("The newest first"), ("-closes_at",)),),
     buttons=(Way(_("Write a call for practices"), "practices:draft_call", policies.can_draft_calls),),

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import UTC, date, datetime, time, timedelta
 from typing import Any
 
@@ -95,13 +95,25 @@ def hold_to_record(call: Call) -> Call:
 
     A call that claims to be public and has no publication in the record receives nothing.
     """
+    hold_all_to_record([call])
+    return call
+
+
+def hold_all_to_record(many: Sequence[Call]) -> None:
+    """Do the same with the calls of a list, in as many queries."""
     kinds = [one.name for one in (CallPublished, CallCorrected, CallExtended, CallCancelled)]
-    truths = record.judge_entries(record.entries_of(call.urn).filter(type__in=kinds))
+    entries = list(record.entries_of(*(one.urn for one in many)).filter(type__in=kinds))
+    judged = list(zip(entries, record.judge_entries(entries), strict=True))
+    for call in many:
+        _hold_to_entries(call, [truth for entry, truth in judged if entry.subject == call.urn])
+
+
+def _hold_to_entries(call: Call, truths: Sequence[record.Truth]) -> None:
     stated = [one.statement for one in truths if one.statement and one.statement.subject == call.urn]
     stated.sort(key=lambda one: one.seq)
     if not stated or (stated[0].type, stated[0].seq) != (CallPublished.name, 1):
         call.state = CallState.CANCELLED if call.is_public or truths else CallState.DRAFT
-        return call
+        return
     first = stated[0].data
     call.state, call.time_zone, call.is_extensible = CallState.PUBLISHED, first["time_zone"], first["is_extensible"]
     call.opens_at, call.closes_at = (datetime.fromisoformat(first[name]) for name in ("opens_at", "closes_at"))
@@ -113,7 +125,6 @@ def hold_to_record(call: Call) -> Call:
         elif one.type == CallExtended.name and call.is_extensible:
             call.closes_at = datetime.fromisoformat(one.data["closes_at"])
     call.is_altered = write_text(call)[1] != stated[-1].data.get("text")
-    return call
 
 
 def find_return_due(call: Call, cancelled_at: datetime) -> datetime:

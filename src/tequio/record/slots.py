@@ -5,7 +5,8 @@ from __future__ import annotations
 from tequio.jobs import queries as jobs
 from tequio.record import bundles, queries, tasks
 from tequio.record.queries.beside import bundlers
-from tequio.web import share
+from tequio.record.queries.proven import judge_page
+from tequio.web import proven, share
 from tequio.web.api import lists
 
 
@@ -14,6 +15,7 @@ def fill() -> None:
     jobs.chores.add(tasks.deliver)
     lists.newest_entries.add(queries.newest_of)
     bundlers.add(bundles.of_subjects)
+    proven.judges.add(judge_page)
     share.public_addresses.add(find_public_address)
 
 

@@ -8,7 +8,7 @@ from datetime import datetime
 from functools import partial
 
 from tequio.kit import clock
-from tequio.replay import entries, figures, files, pages
+from tequio.replay import entries, figures, files, listings, pages
 from tequio.replay.compare import Compared, Comparison, places_in
 from tequio.replay.findings import findings
 from tequio.replay.fold import Fold
@@ -47,6 +47,8 @@ def replay(
     sums = figures.compare_figures(counted, promises, told)
     chosen = [*pages.choose(told.pages, most), *(one for one in told.pages if one[2] in doubted)]
     read = pages.compare(site, fold, list(dict.fromkeys(chosen)), told, promises)
+    listed = listings.find_listings(site, list(places.values()), told) if most and not lists else []
+    read += listings.compare_listings(site, fold, pages.choose(listed, most), told, most)
     held = _read_files(site, told, partial(_choose_files, fold, most_files, doubted))
     shown = 0 if lists else _entries(site, fold, told)
     if told.differences:
@@ -60,6 +62,7 @@ def replay(
         promises = Promises(fold, now)
         figures.compare_figures(counted, promises, again)
         doubtful = {one.url for one in told.differences if one.code.startswith("page-")}
+        listings.compare_again(site, fold, listed, doubtful, again)
         pages.compare(site, fold, [one for one in again.pages if one[2] in doubtful], again, promises)
         doubtful = {one.url for one in told.differences if one.code in _OF_FILES}
         _read_files(site, again, lambda urls: [url for url in urls if url in doubtful])

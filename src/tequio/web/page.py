@@ -22,7 +22,7 @@ from django.views.decorators.clickjacking import xframe_options_exempt
 
 from tequio.kit.aspect import Aspect, Invitation, Outcome
 from tequio.kit.slot import Slot
-from tequio.web import cited, clarity, head, share
+from tequio.web import cited, clarity, head, proven, share
 
 # Filled by the roof: each answers the entries (text, address) of the main menu.
 menu: Slot[[HttpRequest], list[tuple[Any, str]]] = Slot("web.menu")
@@ -79,7 +79,7 @@ def page(request: HttpRequest, template: str, *, status: int = 200, **context: A
     context["cautions"] = [one for answer in cautions.ask(request) for one in answer] if status in (200, 422) else []
     html = cited.add_remarks(request, clarity.offer_checks(render_to_string(template, context, request)))
     if status == 200:
-        html = share.offer_link(request, html, context)
+        html = proven.add_line(request, share.offer_link(request, html, context), context)
     if status == 200 and head.is_for_everybody(request):
         html = head.describe_page(request, html, context)
     headers = {"Cache-Control": "private, no-store"} if context.get("is_passing") else {}

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import tempfile
 from collections.abc import Iterator
-from typing import BinaryIO, cast
+from typing import Any, BinaryIO, cast
 from uuid import UUID
 
 import segno
@@ -18,10 +18,13 @@ from django.views.decorators.http import require_POST, require_safe
 
 from tequio.record import bundles, cosigning, queries
 from tequio.record.models import Checkpoint, Entry, Log
+from tequio.record.queries.proven import Declaration, list_declarations, list_facts
 from tequio.record.views.facts import entry_or_404, subject_or_404
+from tequio.record.vocab import GAPS
 from tequio.tlog import bundle, checkpoint
 from tequio.tlog.note import Malformed, Note, VerifierKey
 from tequio.web import rate
+from tequio.web.navigation import MenuEntry, list_all_sections
 from tequio.web.page import page
 
 _IN_MEMORY = 8_000_000
@@ -86,7 +89,23 @@ def place(request: HttpRequest) -> HttpResponse:
 @require_safe
 def proven(request: HttpRequest) -> HttpResponse:
     """Explain what the record proves, and what no record can."""
-    return page(request, "record/proven.html", log=queries.present_log())
+    told = {"entries": _group_declarations(), "gaps": GAPS, "facts": list_facts()}
+    return page(request, "record/proven.html", log=queries.present_log(), **told)
+
+
+def _group_declarations() -> list[tuple[MenuEntry, list[dict[str, Any]]]]:
+    """Return the declarations in the order of the menu. The first of a section is that of its own page."""
+    declared: dict[str, list[Declaration]] = {}
+    for one in list_declarations():
+        declared.setdefault(one.section, []).append(one)
+    rows: dict[MenuEntry, list[dict[str, Any]]] = {one: [] for one in MenuEntry}
+    for entry in MenuEntry:
+        own = sorted(declared.get(entry.value, ()), key=lambda one: not one.anchor.startswith("portal-"))
+        rows[entry] += [{"title": entry.label, "of": one, "is_first": one is own[0]} for one in own]
+    for section in list_all_sections():
+        own, told = declared.pop(section.route, []), {"title": section.title, "route": section.route}
+        rows[section.entry] += [told | {"of": one, "is_first": one is own[0]} for one in own]
+    return [one for one in rows.items() if one[1]]
 
 
 @require_safe

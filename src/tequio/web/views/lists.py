@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import replace
+from datetime import date
 from types import MappingProxyType
 from typing import Any
 
@@ -11,12 +12,14 @@ from django.core.paginator import Paginator
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.shortcuts import redirect
 from django.urls import URLPattern, path
+from django.utils.html import format_html
 from django.views.decorators.http import require_safe
 
+from tequio.kit.held import find_held
 from tequio.web import large
 from tequio.web.downloads import hand_over
 from tequio.web.excel import workbook_address
-from tequio.web.lists import FILES, PAGE, SHAPES, Column, ListSearch, PublicList, describe_columns
+from tequio.web.lists import API, FILES, PAGE, SHAPES, Column, ListSearch, PublicList, describe_columns
 from tequio.web.page import page
 from tequio.web.ways import Link, links_of
 
@@ -53,11 +56,12 @@ def show_list(
     if listing.prepares:
         listing.prepares(page_obj)
     columns = [(str(one.heading), one) for one in listing.columns_for(PAGE, is_internal=is_internal)]
+    marked = () if is_internal else list_marked(listing)
     told: dict[str, Any] = {
         "listing": listing,
         "search": search,
         "headings": [heading for heading, _column in columns],
-        "lines": [_describe_row(request, listing, columns, one) for one in page_obj],
+        "lines": [_describe_row(request, listing, columns, one, marked) for one in page_obj],
         "page_obj": page_obj,
         "is_internal": is_internal,
     }
@@ -86,10 +90,39 @@ def _file_links(request: HttpRequest, listing: PublicList, **more: str) -> list[
     return [Link("Excel", workbook_address(files[0].url)), *files] if has_columns else []
 
 
-def _describe_row(request: HttpRequest, listing: PublicList, columns: Sequence[Titled], row: Any) -> dict[str, Any]:
-    (_heading, title), *cells = ((heading, _split_cell(one.show_value(row))) for heading, one in columns)
-    url = listing.url(row) if listing.url else ""
-    return {"title": title, "url": url, "cells": cells, "verbs": links_of(listing.verbs, request, row)}
+def list_marked(listing: PublicList) -> list[Column]:
+    """Return the columns of a page that tell the monitor what they say: those that a fact holds as they are.
+
+    The interface may have a column of its own under the same name: a urn, where the page has the words for it.
+    """
+    held = find_held(listing.rows_name).plain if listing.programs.one else ()
+    twins = {one.name: one for one in listing.columns_for(API) if one.name in held}
+    alike = (one for one in listing.columns_for(PAGE) if one.name in twins and one.type == twins[one.name].type)
+    return [one for one in alike if one is twins[one.name] or one.type is not str]
+
+
+def _describe_row(
+    request: HttpRequest, listing: PublicList, columns: Sequence[Titled], row: Any, marked: Sequence[Column]
+) -> dict[str, Any]:
+    verbs, cells = links_of(listing.verbs, request, row), []
+    for heading, one in columns:
+        shown = one.show_value(row)
+        mark = _mark_cell(row, one, None if verbs else shown) if one in marked else ""
+        cells.append((heading, _split_cell(shown), mark))
+    (_heading, title, mark), url = cells.pop(0), listing.url(row) if listing.url else ""
+    return {"title": title, "mark": mark, "url": url, "cells": cells, "verbs": verbs}
+
+
+def _mark_cell(row: Any, column: Column, shown: Any) -> str:
+    """Return the attributes of a cell (replay/pages.py). Where its words are its value, the monitor reads those."""
+    value = column.read_value(row)
+    if isinstance(value, list | tuple | dict):
+        return ""
+    mark = format_html(' data-urn="{}" data-says="{}"', row.urn, column.name)
+    if isinstance(value, str) and value == shown and value.isprintable() and value:
+        return mark
+    said = "" if value is None else value.isoformat() if isinstance(value, date) else str(value)
+    return format_html('{} data-value="{}"', mark, said)
 
 
 def _split_cell(cell: Any) -> list[Any]:
