@@ -13,6 +13,7 @@ from django.conf import settings
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext, pgettext_lazy
 
+from tequio.kit.figures import add_day, write_amount
 from tequio.kit.link import slip
 from tequio.kit.text import fold, matches_search
 from tequio.observatory.country.queries.commitments import find_commitment_keys, name_terms, told_commitments
@@ -28,7 +29,7 @@ from tequio.tables.mexico.areas import COUNTRY
 from tequio.tables.mexico.inegi import USUAL_NAMES
 from tequio.web.large import Tell, count_off
 from tequio.web.lists import FILES, PAGE, Address, Badge, Column, Filter, PublicList, Rows
-from tequio.web.templatetags.tequio import day, format_delay, status_word
+from tequio.web.templatetags.tequio import day, status_word
 from tequio.web.ways import Link, Way
 
 ABOVE = (Way(_("Observatory"), "observatory:country"),)
@@ -65,14 +66,18 @@ def keep_web_address(url: str) -> str:
 
 
 def show_fate(one: ObservedCommitment) -> list[Any]:
-    """Say what became of a commitment, and how late it is."""
-    if one.is_late_unreported:
-        return [Badge(status_word("unreported"), "late"), format_delay(one.days_late, is_unreported=True)]
+    """Say what became of a commitment, and how long ago it first missed a date: a milestone's, or its own."""
     owed = "incomplete" if one.fate == Fate.FAILED else "late"
-    badge = Badge(one.get_fate_display(), "done" if one.fate in KEPT else owed if one.fate in OWED else "")
+    words = status_word("unreported") if one.is_late_unreported else one.get_fate_display()
+    badge = Badge(words, "done" if one.fate in KEPT else owed if one.fate in OWED else "")
     if one.fate != Fate.LATE or not one.days_late:
         return [badge]
-    return [badge, ngettext("%(n)s day late", "%(n)s days late", one.days_late) % {"n": f"{one.days_late:,}"}]
+    said = ngettext(
+        "Its oldest pending date had passed by %(n)s day",
+        "Its oldest pending date had passed by %(n)s days",
+        one.days_late,
+    ) % {"n": write_amount(one.days_late)}
+    return [badge, add_day(said, copied) if (copied := _day_of_copy(one)) else said]
 
 
 def _day_of_copy(one: ObservedCommitment) -> date | None:
@@ -100,6 +105,9 @@ def _find_commitments(place: Jurisdiction, *, is_internal: bool, **asked: str) -
     return Rows(told_commitments().defer("steps", "summary"), find_commitment_keys(place.pk, asked))
 
 
+_DAYS_LATE = _(
+    "Days since its oldest pending date, usually a milestone’s. It is 0 if it is not overdue, or nobody knows."
+)
 COMMITMENTS = PublicList(
     name="commitments",
     route="observatorio/compromisos",
@@ -121,7 +129,7 @@ COMMITMENTS = PublicList(
         Column("areas", _("Policy area"), list[str], where=FILES),
         Column("fate", FATE, Fate, cell=show_fate),
         Column("promised_on", _("Promised for"), date, where=FILES),
-        Column("days_late", _("Days late on the day of the copy"), int, where=FILES),
+        Column("days_late", _("Days late on the day of the copy"), int, meaning=_DAYS_LATE, where=FILES),
         Column("origin", _("Where it comes from"), Origin, lambda one: find_origin(one.place).value, _show_provenance),
         Column("site", _("Site that tells it"), Address, _read_site("address"), where=FILES),
         Column("standing", _("How its site stands"), SiteStanding, _read_site("standing"), where=FILES),

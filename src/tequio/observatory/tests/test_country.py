@@ -109,7 +109,8 @@ def test_a_silent_site_is_named_and_its_copy_is_read(client, country):
     assert re.search(r"Dejó de responder</dt>\s*<dd><a [^>]*>Sitio de Villa Muda", client.get(HERE).text)
     html = client.get(country.late.get_absolute_url()).text
     assert all(
-        one in html for one in ("Medir los pozos", "3 de febrero de 2024", "Dejó de responder", "30 días de atraso")
+        one in html
+        for one in ("Medir los pozos", "3 de febrero de 2024", "Dejó de responder", "llevaba 30 días vencida, al ")
     )
     assert "<dd>OK</dd>" in client.get(country.old.get_absolute_url()).text
     (row,) = read_rows(client, f"?sitio={country.silent.site.public_id}")
