@@ -1,4 +1,4 @@
-"""Which areas of a place had an event or got printed material, and which had nothing (C10)."""
+"""Which areas of a place had an event or got printed material, and which have nothing on record (C10)."""
 
 from __future__ import annotations
 
@@ -25,6 +25,8 @@ class Covered:
     area: Area
     events: dict[str, Any] = field(default_factory=dict)
     copies: int = 0
+    unplaced_events: int = 0  # of the whole place: any of them may have been here
+    unplaced_copies: int = 0
 
     @property
     def reach(self) -> Reach:
@@ -107,4 +109,6 @@ def count_coverage(place: Jurisdiction, today: date, since: date | None = None) 
     for handout in published_items(Handout).filter(**within).values_list("rows", flat=True):
         for row in handout:
             find_row(row["area"]).copies += row["copies"]
+    for area in rows.values():
+        area.unplaced_events, area.unplaced_copies = len(nowhere.events), nowhere.copies
     return Coverage(territory, [rows[name] for name in sorted(rows)], nowhere)

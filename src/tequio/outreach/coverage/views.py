@@ -13,7 +13,7 @@ from tequio.web.views.lists import show_list
 
 @require_safe
 def show_coverage(request: Request) -> HttpResponse:
-    """Show where outreach arrived, and where nobody went."""
+    """Show where outreach arrived, as far as anybody recorded it."""
     days = request.GET.get("days", "")
     within = {"coverage": count_span(request.jurisdiction, days)}
     return show_list(request, COVERAGE, "outreach/coverage/coverage.html", within, span=days and SPANS.get(days))

@@ -7,13 +7,13 @@ from django.utils.translation import gettext_lazy as _
 
 
 class Reach(models.TextChoices):
-    """What arrived in an area."""
+    """What is on record of an area. “nobody” does not say that nobody went."""
 
     EVENTS = "events", _("Had events")
-    MATERIAL = "material", _("Only printed material")
-    NOBODY = "nobody", _("Nobody has gone")
+    MATERIAL = "material", _("Printed material; no event on record")
+    NOBODY = "nobody", _("No visit on record")
 
 
-BADGES = {Reach.EVENTS: "done", Reach.MATERIAL: "", Reach.NOBODY: "incomplete"}
+BADGES = {Reach.EVENTS: "done", Reach.MATERIAL: "", Reach.NOBODY: "not-started"}
 SPANS = {"": _("From the beginning"), "365": _("The last year"), "90": _("The last 90 days")}
 LETTER = 5.5  # of a name on the map, in its units

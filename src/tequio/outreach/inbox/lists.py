@@ -7,6 +7,7 @@ from typing import Any, Literal
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.kit.figures import write_amount, write_part, write_percent
 from tequio.outreach.inbox import policies, queries
 from tequio.outreach.inbox.models import Message, ReplyTally
 from tequio.outreach.inbox.vocab import Dismissal, Fate, Via
@@ -20,7 +21,7 @@ from tequio.web.ways import Way
 def say_wait(minutes: int | None) -> str:
     """Say a wait in days, hours and minutes."""
     if minutes is None:
-        return "–"
+        return write_amount(None)
     parts = ((minutes // 1440, "d"), (minutes // 60 % 24, "h"), (minutes % 60, "min"))
     return " ".join(f"{count}\xa0{unit}" for count, unit in parts if count) or "0\xa0min"
 
@@ -28,6 +29,10 @@ def say_wait(minutes: int | None) -> str:
 def say_reasons(tally: ReplyTally) -> list[str]:
     """Say how many were set aside for each reason."""
     return [f"{label}: {tally.reasons[code]}" for code, label in Dismissal.choices if code in tally.reasons]
+
+
+def _say_answered(tally: ReplyTally) -> str:
+    return f"{write_part(tally.answered, tally.received)} ({write_percent(tally.share)})"
 
 
 def _say_waiting(tally: ReplyTally) -> list[Any]:
@@ -50,10 +55,15 @@ REPLIES = PublicList(
         Column("month", _("Month"), Code, cell=lambda one: month(date.fromisoformat(f"{one.month}-01"))),
         Column("network", _("Social network"), Via | Literal[""]),
         Column("received", _("Messages received"), int),
-        Column("answered", _("With a reply"), int, cell=lambda one: f"{one.answered} ({one.rate}\xa0%)"),
+        Column("answered", _("With a reply"), int, cell=_say_answered),
         Column("rate", _("Per cent of all received that have a reply"), int, where=FILES),
         Column("in_time", _("Within their term"), int),
-        Column("median_minutes", _("Median wait"), cell=lambda one: say_wait(one.median_minutes), where=PAGE),
+        Column(
+            "median_minutes",
+            _("Median wait of those answered"),
+            cell=lambda one: say_wait(one.median_minutes),
+            where=PAGE,
+        ),
         Column("median_minutes", _("Median wait, in minutes"), int | None, where=DATA),
         Column("backdated", _("Replies written down later"), int),
         Column("waiting", _("Still wait"), int, cell=_say_waiting),

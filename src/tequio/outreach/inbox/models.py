@@ -115,6 +115,11 @@ class ReplyTally(models.Model):
         return record.urn("replies", self.public_id)
 
     @property
+    def share(self) -> Fraction:
+        """The part answered of all that came, with those set aside."""
+        return Fraction(self.answered, self.received)
+
+    @property
     def rate(self) -> int:
-        """Per cent answered of all that came, with those set aside; 100 only if none is left."""
-        return min(whole_percent(Fraction(self.answered, self.received)), 100 - (self.answered < self.received))
+        """Its share as a whole per cent; 100 only if none is left."""
+        return min(whole_percent(self.share), 100 - (self.answered < self.received))

@@ -14,6 +14,7 @@ from tequio.gatherings.queries import Panel
 from tequio.jobs.queries import Appointment, timetables
 from tequio.jobs.vocab import daily
 from tequio.kit.actor import Actor
+from tequio.kit.days import write_day
 from tequio.kit.duty import Duty
 from tequio.kit.listening import heard_topics
 from tequio.outreach import queries as outreach
@@ -39,10 +40,9 @@ def show_replies(place: Jurisdiction, _actor: Actor, _at: datetime) -> Panel:
     """Give the front page of outreach the rate and the wait."""
     way = REPLIES.aspect(place)
     if total := queries.total_of(place):
-        said = _("Messages with a reply: %(n)s of %(all)s. Median wait: %(wait)s.")
-        way = replace(
-            way, sentence=said % {"n": total.answered, "all": total.received, "wait": say_wait(total.median_minutes)}
-        )
+        said = _("Messages with a reply: %(n)s of %(all)s. Median wait of those: %(wait)s. Figures as of %(day)s.")
+        told = {"n": total.answered, "all": total.received, "wait": say_wait(total.median_minutes)}
+        way = replace(way, sentence=said % (told | {"day": write_day(queries.inbox_of(place).counted_on)}))
     return Panel(10, "outreach/_way.html", {"way": way})
 
 

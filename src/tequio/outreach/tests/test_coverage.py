@@ -37,7 +37,7 @@ def test_knows_every_municipality_of_every_state_by_name_and_key() -> None:
 
 
 @pytest.mark.postgres
-def test_shows_where_nobody_went(db: None) -> None:
+def test_shows_where_it_is_known_to_have_reached(db: None) -> None:
     world = people.nuevo_leon(AT)
     world.campaign = published(world, Campaign, AT)
     told = ({}, {}, {"region": "apodaca"}, {"region": "Mina", "presence": "remote", "url": "https://a.example"})
@@ -58,13 +58,29 @@ def test_shows_where_nobody_went(db: None) -> None:
         page = browse(world.coordination).get("/nl/cobertura/").text
         front = browse().get("/nl/difusion/").text
         assert "De 1 evento no se registró dónde fue." in front
+        assert "Ha llegado al menos a 3 de los 51 municipios." in front
         assert "De 7 ejemplares no se registró dónde se entregaron." in front
         table = browse().get("/nl/cobertura.csv?reach=material").text
     assert page.partition("<figcaption")[0].count('<path class="nobody"') == 48
     assert f"/agregar/?gathering={met[1].pk}&amp;" in page
-    assert table.splitlines()[1:] == ["General Terán,19022,material,0,20"]
+    assert table.splitlines()[1:] == ["General Terán,19022,material,0,20,1,7"]
     with clock.frozen(AT + timedelta(100)):
-        assert "a 0 de los 51" in browse().get("/nl/cobertura/?days=90").text
+        assert "No hay registro de a qué municipios llegó." in browse().get("/nl/cobertura/?days=90").text
+
+
+def test_blames_no_area_for_events_whose_place_nobody_noted(db: None) -> None:
+    world = people.nuevo_leon(AT)
+    for _ in range(3):
+        gatherings.report(gatherings.session(world, AT), world, AT)
+
+    with clock.frozen(AT):
+        page, told = browse().get("/nl/cobertura/").text, browse().get("/nl/cobertura.json").text
+
+    assert "No hay registro de a qué municipios llegó." in page
+    assert "De 3 eventos no se registró dónde fueron." in page
+    assert "Sin visita registrada: <strong>51</strong>" in page
+    assert not any(one in page + told for one in ("Nadie ha ido", "Nobody has gone", " 0 de los", "incomplete"))
+    assert told.count('"unplaced_events": 3') == 51
 
 
 @pytest.mark.parametrize(

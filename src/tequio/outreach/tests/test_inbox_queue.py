@@ -239,4 +239,4 @@ def test_topics_are_heard_from_five_messages_that_were_meant(world):
 
 def test_a_rate_is_whole_only_if_none_is_left_and_a_wait_drops_its_zeros():
     assert [ReplyTally(answered=n, received=1000).rate for n in (667, 999, 1000)] == [67, 99, 100]
-    assert [say_wait(n).replace("\xa0", "") for n in (None, 0, 60, 1563)] == ["–", "0min", "1h", "1d 2h 3min"]
+    assert [say_wait(n).replace("\xa0", "") for n in (None, 0, 60, 1563)] == ["sin dato", "0min", "1h", "1d 2h 3min"]
