@@ -79,7 +79,7 @@ def report_practice(
     if progress == Progress.PUBLISHED and not url:
         raise Refused("url", _("Say where it can be seen."))
     practice = pledge.practices.get(number=number)
-    if (practice.progress, practice.url) == (progress, url):
+    if practice.reported_on and (practice.progress, practice.url) == (progress, url):
         return practice
     practice.progress, practice.url, practice.reported_on = progress, url, pledge.jurisdiction.day_of(at)
     practice.save()

@@ -22,14 +22,16 @@ def _count_figures(jurisdiction: Jurisdiction) -> Sequence[tuple[int, Any]]:
     counted = queries.count_pledges(jurisdiction)
     return [
         (counted["institutions"], _("Institutions that pledged")),
-        (counted["practices"], _("New practices")),
-        (counted["published"], _("Practices published already")),
+        (counted["practices"], _("Pledged practices")),
+        (counted["published"], _("Of those, reported as published")),
+        (counted["unreported"], _("Of those, with no report")),
     ]
 
 
 def _progress_badge(pledge: Any) -> Badge:
     found = Progress(pledge.progress)
-    return Badge(found.label, BADGES[found])
+    is_reported = any(one.reported_on for one in pledge.practices.all())
+    return Badge(found.label, BADGES[found]) if is_reported else Badge(_("No report"), "not-started")
 
 
 def _commitment_urn(pledge: Pledge) -> str | None:
@@ -38,6 +40,10 @@ def _commitment_urn(pledge: Pledge) -> str | None:
 
 def _count_practices(pledge: Pledge) -> int:
     return len(pledge.practices.all())
+
+
+def _count_unreported(pledge: Pledge) -> int:
+    return sum(not one.reported_on for one in pledge.practices.all())
 
 
 def _describe_practices(pledge: Pledge) -> list[dict[str, str]]:
@@ -49,11 +55,8 @@ def _practice_lines(pledge: Pledge) -> str:
 
 
 def _name_practices(pledge: Pledge) -> list[str]:
-    """Name the practices; those that have begun, with how they stand."""
-    return [
-        one.title if one.progress == Progress.PENDING else f"{one.title} ({one.get_progress_display()})"
-        for one in pledge.practices.all()
-    ]
+    """Name the practices; those with a report, with how they stand."""
+    return [f"{one.title} ({one.standing})" if one.reported_on else one.title for one in pledge.practices.all()]
 
 
 PLEDGES = PublicList(
@@ -84,6 +87,7 @@ PLEDGES = PublicList(
             where=API,
         ),
         Column("progress", _("How it stands as a whole"), Progress, cell=_progress_badge),
+        Column("unreported", _("Practices with no report; they count as pending"), int, _count_unreported, where=FILES),
         Column("reason", _("Why it was last corrected"), where=DATA),
         Column("state", _("Publication"), State, is_internal=True),
         HEIR,

@@ -92,9 +92,14 @@ class Practice(models.Model):
         return self.title
 
     @property
+    def standing(self) -> str:
+        """How it stands, in words. That nobody has told is not that nothing was done."""
+        return self.get_progress_display() if self.reported_on else str(_("No report"))
+
+    @property
     def badge(self) -> str:
         """How pages mark its progress."""
-        return BADGES[Progress(self.progress)]
+        return BADGES[Progress(self.progress)] if self.reported_on else "not-started"
 
     @property
     def public_data(self) -> dict[str, str]:

@@ -44,13 +44,14 @@ def pledges_for(actor: Actor, jurisdiction: Jurisdiction) -> PledgeQuerySet:
 
 
 def count_pledges(jurisdiction: Jurisdiction, commitment: Commitment | None = None) -> dict[str, int]:
-    """Count the institutions that pledged, their practices, and those that can be seen; of one commitment, if given."""
+    """Count who pledged, their practices, the published and the unreported ones; of one commitment, if given."""
     found = Practice.objects.filter(pledge__jurisdiction=jurisdiction, pledge__state=State.PUBLISHED)
     found = found.filter(pledge__commitment=commitment) if commitment else found
     return found.aggregate(
         institutions=Count(Coalesce("pledge__institution__merged_into", "pledge__institution"), distinct=True),
         practices=Count("pk"),
         published=Count("pk", filter=Q(progress=Progress.PUBLISHED)),
+        unreported=Count("pk", filter=Q(reported_on=None)),
     )
 
 

@@ -27,8 +27,8 @@ def _count_promises(place: Jurisdiction) -> Sequence[tuple[int, Any]]:
     judged = [owing.judge_promise(one, place.day_of(now())) for one in found.select_related("pact")]
     return [
         (len({one.promise.pact_id for one in judged}), _("Data agreements in force")),
-        (len(judged), _("Promised datasets")),
-        (sum(one.delivery == Delivery.KEPT for one in judged), _("Datasets that are up to date")),
+        (len(judged), _("Datasets that those promise")),
+        (sum(one.delivery == Delivery.KEPT for one in judged), _("Of those, up to date")),
     ]
 
 
@@ -37,8 +37,16 @@ def _count_kept(pact: Pact) -> int | None:
     return found.count(Delivery.KEPT) if any(found) else None
 
 
+def _count_deliveries(pact: Pact) -> Counter[Delivery | None]:
+    return Counter(one.delivery for one in owing.judge_promises(pact, now()))
+
+
+def _write_deliveries(pact: Pact) -> str:
+    return "\n".join(f"{how}: {n}" for how, n in _count_deliveries(pact).items() if how)
+
+
 def _show_deliveries(pact: Pact) -> list[Any]:
-    counted = Counter(one.delivery for one in owing.judge_promises(pact, now()))
+    counted = _count_deliveries(pact)
     return [Badge(f"{how.label}: {n}", DELIVERY_BADGES[how]) if how else str(n) for how, n in counted.items()]
 
 
@@ -91,6 +99,9 @@ PACTS = PublicList(
         ),
         Column("promises", _PROMISES, list[dict[str, str]], partial(describe_parts, "promises"), where=API),
         Column("kept", _("Datasets that are up to date"), int | None, _count_kept, where=FILES),
+        Column(
+            "deliveries", _("How many datasets stand each way, one way on a line"), str, _write_deliveries, where=FILES
+        ),
         Column(
             "commitment", _("Commitment that it cites (urn)"), str | None, partial(read_urn, "commitment"), where=DATA
         ),

@@ -61,7 +61,12 @@ def test_seven_institutions_pledge_thirteen_practices(world: SimpleNamespace) ->
         worlds.published(world, AT, institution=body, practices=[f"Práctica {one}" for one in range(practices)])
     worlds.draft(world, AT)
 
-    assert queries.count_pledges(world.jurisdiction) == {"institutions": 7, "practices": 13, "published": 0}
+    assert queries.count_pledges(world.jurisdiction) == {
+        "institutions": 7,
+        "practices": 13,
+        "published": 0,
+        "unreported": 13,
+    }
     board = read(BOARD)
     assert '<p class="figure-value num">13</p>' in board
     assert "24/06/2024" in board

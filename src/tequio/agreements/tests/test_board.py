@@ -83,7 +83,7 @@ def test_a_letter_may_reach_its_limits_and_one_letter_in_ten_is_a_typing_mistake
 
 def test_only_what_stands_in_the_place_is_counted_and_a_merged_institution_once(world, dataset, at):
     place, first = world.jurisdiction, worlds.published(world, at)
-    done = put(first.practices.first(), progress="published", url=dataset.get_absolute_url())
+    done = put(first.practices.first(), progress="published", reported_on=at.date(), url=dataset.get_absolute_url())
     twin = clone(first.institution, name="Unida", merged_into=first.institution)
     merged, draft, withdrawn, foreign = (
         clone(done, pledge=clone(first, **one)).pledge
@@ -94,7 +94,7 @@ def test_only_what_stands_in_the_place_is_counted_and_a_merged_institution_once(
             {"jurisdiction": world.elsewhere},
         )
     )
-    assert [n for n, _label in PLEDGES.figures(place)] == [1, 3, 2]
+    assert [n for n, _label in PLEDGES.figures(place)] == [1, 3, 2, 1]
     assert [one.url for one in queries.cite_dataset(dataset)] == [one.get_absolute_url() for one in (first, merged)]
     assert [(one.pledge, one.body) for one in queries.public_practices()] == [
         (one, first.institution_id) for one in (first, first, merged, foreign)

@@ -34,6 +34,19 @@ def test_twelve_listed_are_not_the_thirteen_declared(at: datetime) -> None:
         worlds.draft(places.nuevo_leon(at), at, practices=[f"Práctica {n}" for n in range(12)], stated=13)
 
 
+def test_a_practice_of_which_nobody_told_has_no_report(at: datetime, client: Client) -> None:
+    world = places.nuevo_leon(at)
+    pledge = worlds.published(world, at)
+
+    def count() -> list[int]:
+        return [client.get(one).text.count("Sin informe") for one in (f"{BOARD}/", pledge.get_absolute_url())]
+
+    assert count() == [1, 2]
+    actions.report_practice(pledge=pledge, number=1, progress="pending", url="", actor=world.liaison, at=at)
+    assert count() == [0, 1]
+    assert [one["unreported"] for one in client.get(f"{BOARD}.json").json()["records"]] == [1]
+
+
 def test_the_letter_to_sign_has_its_practices_and_its_post(at: datetime, client: Client) -> None:
     pledge = worlds.published(places.nuevo_leon(at), at)
 
@@ -68,7 +81,12 @@ def test_years_after_the_plan_it_is_followed_and_no_page_file_or_mail_blames(at:
             with ZipFile(BytesIO(client.get(f"{BOARD}.xlsx").getvalue())) as book:
                 said.append("".join(book.read(name).decode() for name in book.namelist()))
 
-    assert queries.count_pledges(world.jurisdiction) == {"institutions": 1, "practices": 2, "published": 1}
+    assert queries.count_pledges(world.jurisdiction) == {
+        "institutions": 1,
+        "practices": 2,
+        "published": 1,
+        "unreported": 1,
+    }
     assert sum(worlds.TITLES[1] not in one for one in said) == 1, "all but the blank form tell of what is pending"
     assert "In progress" in " ".join(said)
     assert BLAME.findall(" ".join(said)) == []
