@@ -43,7 +43,7 @@ def _count_bank(place: Jurisdiction) -> Sequence[tuple[int, Any]]:
     return [
         (counted["practices"], _("Practices")),
         (counted["recognised"], _("Recognised by a jury")),
-        (counted["copied"], _("Times copied")),
+        (counted["copied"], _("Copies reported here")),
     ]
 
 
@@ -119,7 +119,7 @@ PRACTICES = PublicList(
         replace(_NATIONAL, where=FILES),
         Column("commitment_name", _("Name of the commitment, if it is not on this site"), where=API),
         *_CITED,
-        Column("copied", _("Times copied"), int),
+        Column("copied", _("Copies reported here"), int),
         Column("copies", _("Who copied it"), list[dict[str, str]], queries.describe_copies, where=API),
         Column("english", _("Its texts in English"), dict[str, str], where=API),
         *(
