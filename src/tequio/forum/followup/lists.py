@@ -35,7 +35,7 @@ def _count_agreements(place: Jurisdiction) -> Sequence[tuple[int, Any]]:
         late=Count("pk", filter=Q(state=AgreementState.PENDING, due_on__lt=place.day_of(now()))),
         done=Count("pk", filter=Q(state=AgreementState.FULFILLED)),
     )
-    words = {"open": _("Agreements that are open"), "late": _("Overdue"), "done": _("Agreements fulfilled")}
+    words = {"open": _("Agreements that are open"), "late": _("Of those, overdue"), "done": _("Agreements fulfilled")}
     return [(counted[name], said) for name, said in words.items()]
 
 

@@ -18,6 +18,7 @@ from tequio.forum.models import Body, Seat
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.forum.vocab import SEATED
+from tequio.kit.figures import find_share
 from tequio.people.models import Tenure
 
 # A session that failed for lack of quorum counts too: absences made it fail.
@@ -67,8 +68,17 @@ class Roll:
         return sum(one.presence in (SeatPresence.TITULAR, SeatPresence.SUBSTITUTE) for one in self.marks)
 
     @property
-    def share(self) -> Fraction:
-        return Fraction(self.attended, len(self.marks))
+    def vacancies(self) -> int:
+        return sum(one.presence == SeatPresence.VACANT for one in self.marks)
+
+    @property
+    def expected(self) -> int:
+        """The sessions at which somebody held it: a vacant seat misses none."""
+        return len(self.marks) - self.vacancies
+
+    @property
+    def share(self) -> Fraction | None:
+        return find_share(self.attended, self.expected)
 
     @property
     def run(self) -> list[Mark]:

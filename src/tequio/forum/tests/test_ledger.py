@@ -127,6 +127,12 @@ def test_a_session_without_quorum_counts_and_a_vacant_seat_misses_nothing(world:
         )
 
     assert [one.presence for one in queries.read_roll(world.seat).marks] == ["vacant", "vacant"]
+    page = Client().get(world.seat.body.address("attendance")).text
+    assert (page.count("Asistió a 0 de 2"), page.count("Sesiones con el cargo vacante: 2")) == (
+        len(world.board.seats) - 1,
+        1,
+    )
+    assert queries.read_roll(world.seat).share is None
     assert sorted(one.to[0] for one in notices()) == ["enlace@nl.example", "otro.enlace@nl.example"]
 
 

@@ -12,6 +12,7 @@ from django.utils import translation
 from tequio.formalities.tests.checks import AT, TODAY, each, holds, unless, what_if
 from tequio.forum.standards import queries, slots, vocab
 from tequio.forum.standards.queries import meetings
+from tequio.forum.standards.queries.board import Lamp
 from tequio.forum.standards.verdict import judge_pace
 from tequio.forum.tests import halls
 from tequio.gatherings.models import Attendance
@@ -68,7 +69,12 @@ def test_a_gathering_counts_if_its_report_has_civil_society(w):
     unless(counts, met, state="announced", on_implementation=False, jurisdiction=w.far.jurisdiction)
     unless(counts, line, sector="government", unsaid=0)
     talks = read(w)["implementation"]
-    holds(talks, light="met", due=date(2024, 6, 11), says="2 meetings in the last twelve months.")
+    holds(
+        talks,
+        light="met",
+        due=date(2024, 6, 11),
+        says="2 meetings in the last twelve months, as far as is published here.",
+    )
     assert each(talks.evidence, "subject") == [w.session.urn, met.urn]
 
 
@@ -87,6 +93,8 @@ def test_a_forum_needs_rules_both_sides_and_a_session_called_ahead_within_a_year
     clone(w.body, name="Antes")
     assert lights() == "met unmet unmet met met"  # space, rules, forum, stakeholders, informed
     assert read(w)["forum"].requirement.step == vocab.RULES.step
+    # Of the rules nothing at all is published; of the forum, a session.
+    assert [Lamp(read(w)[key], TODAY).shape for key in ("rules", "forum")] == ["not-started", "incomplete"]
     clone(w.far.rules, body=w.body)
     assert [lights(date(2024, 6, day)) for day in (12, 13)] == ["unmet met met met met", "unmet met unmet met unmet"]
     assert what_if(lights, w.seats[2], ends_on=TODAY - DAY) == "met met met unmet met"
@@ -94,6 +102,8 @@ def test_a_forum_needs_rules_both_sides_and_a_session_called_ahead_within_a_year
     assert what_if(lights, w.session, is_retold=True) == "met met met met unknown"
     found = read(w)
     assert found["stakeholders"].says.endswith(": 3. Of the government: 2. Of civil society: 1.")
+    held = what_if(lambda: read(w)["stakeholders"].notes, w.holder, ended_at=AT - DAY)
+    assert (found["stakeholders"].notes, held) == ([], ["Seats with no holder on record: 1 of 3."])
     assert (each(found["informed"].evidence, "on"), len(found["rules"].evidence[0].files)) == ([TODAY - 10 * DAY], 2)
     holds(*found["space"].evidence, on=TODAY, files=(w.session.address("session_text"),))
 

@@ -19,6 +19,7 @@ from tequio.forum.models import Body
 from tequio.forum.queries import members, procedure
 from tequio.forum.queries.text import write_text
 from tequio.kit.clock import now
+from tequio.kit.figures import write_part
 from tequio.kit.part import leads_on
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -58,10 +59,11 @@ def show_body(request: Request, public_id: str, slug: str) -> HttpResponse:
 
 def _tell_members(body: Body, at: datetime) -> dict[str, Any]:
     benches, other_seats = members.read_benches(body, at)
-    sectors = members.group_by_sector(benches)
+    sectors, vacant = members.group_by_sector(benches), sum(not one.sitting for one in benches)
     return {
         "quorum": procedure.say_quorum(body.quorum, [one.seat for one in benches]),
         "sectors": sectors,
+        "vacant": vacant and write_part(vacant, len(benches)),
         "other_seats": other_seats,
         "by_sector": make_bars(((name, len(group)) for name, group in sectors), len(benches)),
         "titulars_by_sex": members.weigh_sexes([one.titular for one in benches]),

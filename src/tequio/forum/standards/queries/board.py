@@ -41,7 +41,9 @@ class Lamp:
 
     @property
     def shape(self) -> str:
-        return LIGHTS[self.standing.light][1]
+        """The status whose shape and dye it borrows. Where nothing at all is published, nothing is marked as failed."""
+        is_blank = self.standing.light == Light.UNMET and not self.standing.evidence and not self.is_late
+        return LIGHTS[Light.UNKNOWN if is_blank else self.standing.light][1]
 
     @property
     def is_late(self) -> bool:

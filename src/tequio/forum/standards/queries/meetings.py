@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections import defaultdict
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
-from datetime import date
+from datetime import date, datetime, time
 from typing import Any, NamedTuple
 from zoneinfo import ZoneInfo
 
@@ -20,7 +20,7 @@ from tequio.forum.charter.models import Charter
 from tequio.forum.charter.queries import rules_in_force
 from tequio.forum.floor.models import Step
 from tequio.forum.floor.vocab import StepKind
-from tequio.forum.models import Body
+from tequio.forum.models import Body, Holder
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.forum.standards import vocab
@@ -28,6 +28,7 @@ from tequio.forum.standards.verdict import Pace, add_months, judge_pace
 from tequio.gatherings.models import Attendance, Gathering
 from tequio.gatherings.vocab import State
 from tequio.kit.cache import is_empty, unless_empty
+from tequio.kit.figures import write_part
 from tequio.kit.part import list_off
 from tequio.kit.requirement import MOST_SHOWN, WARNING_DAYS, Light, Requirement, Showing, Standing
 from tequio.people.models import Jurisdiction
@@ -124,7 +125,11 @@ def read_standings(place: Jurisdiction, today: date) -> list[Standing]:
         return Standing(asked, pace.light, says, [shown[one] for one in evidence], pace.due, notes)
 
     count = judge_meetings(talks, vocab.IMPLEMENTATION, today).count
-    talked = ngettext("%(n)s meeting in the last twelve months.", "%(n)s meetings in the last twelve months.", count)
+    talked = ngettext(
+        "%(n)s meeting in the last twelve months, as far as is published here.",
+        "%(n)s meetings in the last twelve months, as far as is published here.",
+        count,
+    )
     meets, rules = stand(vocab.SPACE, _describe_space(space, sessions)), _stand_rules(space, today)
     recent = [one for one in sessions if today <= add_months(one.on, 12)]
     return [
@@ -160,10 +165,11 @@ def _describe_space(space: Body | None, sessions: Sequence[Meeting]) -> str:
     if space is None:
         return _("No body with seats of the government and of civil society is published here.")
     if not sessions:
-        return _("%(body)s has not yet held a session with both government and civil society present.") % {
+        return _("No session of %(body)s with both government and civil society present is published here.") % {
             "body": space.name
         }
-    return _("%(body)s last met on %(day)s.") % {"body": space.name, "day": day(sessions[0].on)}
+    says = _("%(body)s last met on %(day)s with government and civil society, as far as is published here.")
+    return says % {"body": space.name, "day": day(sessions[0].on)}
 
 
 def _stand_rules(space: Body | None, today: date) -> Standing:
@@ -189,12 +195,23 @@ def _stand_forum(meets: Standing, rules: Standing, *, has_met: bool) -> Standing
 def _stand_stakeholders(space: Body | None, today: date) -> Standing:
     if space is None:
         return Standing(vocab.STAKEHOLDERS, Light.UNMET, _describe_space(None, ()))
-    sectors = [one.sector for one in space.seats.all() if one.stands_on(today)]
+    seats = [one for one in _list_seats(space, today) if one.stands_on(today)]
+    sectors, vacant = [one.sector for one in seats], sum(not one.is_held for one in seats)
     state, civil = (sum(one in side for one in sectors) for side in (vocab.STATE_SECTORS, vocab.CIVIL_SECTORS))
     says = _("Seats of %(body)s: %(all)s. Of the government: %(state)s. Of civil society: %(civil)s.")
     says %= {"body": space.name, "all": len(sectors), "state": state, "civil": civil}
     shown = Showing(space.name, space.get_absolute_url(), today, space.urn)
-    return Standing(vocab.STAKEHOLDERS, Light.MET if state and civil else Light.UNMET, says, [shown])
+    notes = (
+        [_("Seats with no holder on record: %(part)s.") % {"part": write_part(vacant, len(seats))}] if vacant else []
+    )
+    return Standing(vocab.STAKEHOLDERS, Light.MET if state and civil else Light.UNMET, says, [shown], notes=notes)
+
+
+def _list_seats(space: Body, today: date) -> QuerySet[Any]:
+    """Return the seats of a body, each with whether it `is_held` when a day ends."""
+    end = datetime.combine(today, time.max, ZoneInfo(space.jurisdiction.time_zone))
+    holders = Holder.objects.filter(seat=OuterRef("pk"), since__lte=end).exclude(ended_at__lte=end)
+    return space.seats.annotate(is_held=Exists(holders.exclude(term_ends_on__lt=today)))
 
 
 def _stand_informed(place: Jurisdiction, recent: Sequence[Meeting], *, has_begun: bool) -> Standing:
