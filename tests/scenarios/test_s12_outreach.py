@@ -96,7 +96,7 @@ def hand_out_copies(world: SimpleNamespace) -> None:
     send(page, stated=300)
     assert "Total 300" in read(press(page, "Publicar"))
     public = world.open("/nl/difusion/")
-    assert "Ha llegado a 2 de los 51 municipios" in read(public)
+    assert "Ha llegado al menos a 2 de los 51 municipios" in read(public)
     assert "448 Ejemplares entregados 148 En eventos 300" in read(press(public, "Quién los recibió"))
 
 
