@@ -11,4 +11,3 @@ from tequio.observatory.sites.actions.choosing import (
     trust_anew,
 )
 from tequio.observatory.sites.actions.keeping import keep_survey
-from tequio.observatory.sites.actions.stating import state_verdict
