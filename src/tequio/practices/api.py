@@ -22,7 +22,9 @@ ROUTERS = (router,)
 
 
 def _list_juries() -> QuerySet[Any]:
-    return JURIES.rows().annotate(scores=Subquery(ScoreFile.objects.filter(jury=OuterRef("pk")).values("text")))
+    kept = ScoreFile.objects.filter(jury=OuterRef("pk")).values("text")
+    found: QuerySet[Any] = JURIES.rows().annotate(scores=Subquery(kept))
+    return found
 
 
 def _hash_scores(jury: Any) -> str:

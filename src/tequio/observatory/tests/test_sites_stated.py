@@ -10,7 +10,7 @@ from tequio.kit.actor import SYSTEM
 from tequio.observatory.models import ObservedSite
 from tequio.observatory.sites.actions import choosing
 from tequio.observatory.tests.test_sites_keeping import FALSE, keep, world
-from tequio.record.models import Entry
+from tequio.record.queries import entries_after
 from tequio.replay.compare import Comparison, places_in
 from tequio.replay.fold import Fold
 from tequio.replay.monitor import book
@@ -31,7 +31,7 @@ def compare(client, tmp_path):
 
     def run():
         with Fold(tmp_path / "fold", book()) as fold:
-            for index, entry in enumerate(Entry.objects.order_by("pk")):
+            for index, entry in enumerate(entries_after("")):
                 fold.hear(index, bytes(entry.entry))
             told = Comparison(Here(""), fold, texts=0).run(one for one in places_in(fold.book) if one.name == LIST)
         assert not told.silent
@@ -72,10 +72,10 @@ def test_a_site_without_a_fact_is_counted_apart_until_its_next_look(world, compa
 
 def test_a_look_without_news_signs_neither_again_nor_what_was_changed(world, compare, at):
     keep(world.site, Survey(findings=[FALSE]), at)
-    count = Entry.objects.count()
+    count = entries_after("").count()
     ObservedSite.objects.filter(pk=world.site.pk).update(standing="sound", findings=[])
 
     keep(world.site, report_trouble("silent"), at)
 
-    assert Entry.objects.count() == count
+    assert entries_after("").count() == count
     assert compare() == ({("says", "standing"), ("says", "findings")}, 0)
