@@ -93,10 +93,10 @@ def judge_page(name: str, is_public: bool) -> tuple[Any, str] | None:
 
     A page that nobody declared says that they cannot, if it `is_public`.
     """
-    found, url = map_pages().get(name), address_of("record:proven")
+    found = map_pages().get(name)
     if not (found.section if found else is_public):
         return None
-    url += f"#{found.anchor if found else 'pages'}"
+    url = address_of("record:proven") + f"#{found.anchor if found else 'pages'}"
     if not found or not found.lists:
         return _("They cannot be checked against the history of changes."), url
     if not found.gaps:
