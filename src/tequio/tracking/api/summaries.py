@@ -44,7 +44,7 @@ class CommitmentSummaryOut(SummaryOut):
     delay_of: str = Field(description="Whose date that is: milestone, or commitment; empty if it is not late")
 
 
-class ScoreOut(SummaryOut):
+class PlansSummaryOut(SummaryOut):
     """How the commitments of a plan or a place stand."""
 
     commitments: dict[str, int] = Field(
@@ -75,7 +75,7 @@ def commitment_summary(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> 
     )
 
 
-@router.get("/plans/{id}/summary", response=ScoreOut, summary="A plan in a sentence", url_name="plan_summary")
+@router.get("/plans/{id}/summary", response=PlansSummaryOut, summary="A plan in a sentence", url_name="plan_summary")
 def plan_summary(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Say how the commitments of one published plan stand."""
     found = get_object_or_404(ActionPlan.objects.select_related("jurisdiction"), state=State.PUBLISHED, public_id=id)
@@ -83,7 +83,9 @@ def plan_summary(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     return _describe_score(found.urn, queries.glance_at_plans([found], at=at), found.jurisdiction.day_of(at))
 
 
-@router.get("/jurisdictions/{id}/summary", response=ScoreOut, summary="A place in a sentence", url_name="place_summary")
+@router.get(
+    "/jurisdictions/{id}/summary", response=PlansSummaryOut, summary="A place in a sentence", url_name="place_summary"
+)
 def place_summary(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
     """Say how the commitments of all published plans of a place stand."""
     found, at = get_object_or_404(Jurisdiction, public_id=id), clock.now()
@@ -110,7 +112,7 @@ def institution_summary(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) ->
     )
 
 
-def _describe_score(urn: str, glances: list[queries.Glance], on: date) -> ScoreOut:
+def _describe_score(urn: str, glances: list[queries.Glance], on: date) -> PlansSummaryOut:
     score = queries.score_plans(glances)
     counts = {
         "kept": score.kept,
@@ -120,7 +122,7 @@ def _describe_score(urn: str, glances: list[queries.Glance], on: date) -> ScoreO
         "unreported": score.unknown,
     }
     steps = count_parts(part for glance in glances for one in glance.verdicts for part in one.step_parts)
-    return ScoreOut(
+    return PlansSummaryOut(
         urn=urn,
         summary=score.summary,
         counted_on=on,
