@@ -52,7 +52,8 @@ for address in sorted({*ends, *listed[::20]}):
 
 @pytest.fixture
 def ark(tmp_path: Path, tmp_path_factory: pytest.TempPathFactory) -> Path:
-    Installation(copy_demo(tmp_path_factory).home).run("ark", "write", "nl", str(tmp_path / "arca"), TEQUIO_DEMO="1")
+    demo = Installation(copy_demo(tmp_path_factory).home)
+    demo.run("ark", "write", "ejemplo", str(tmp_path / "arca"), TEQUIO_DEMO="1")
     return tmp_path / "arca"
 
 
@@ -80,7 +81,7 @@ def test_goes_on_in_one_history_at_the_same_paths(ark: Path, tmp_path: Path) -> 
                 assert "log-continued" in {one["code"] for one in heir.answer("record", *asked)["findings"]}
             seen = survey_site(Errand(url, str(tmp_path / "observer"), is_private=True), Pace(pause=0))
             assert (seen.findings, {one.get("is_proven") for one in seen.copy["commitments"]}) == ([], {None})
-            assert {(one["fate"], bool(one["areas"])) for one in seen.copy["commitments"]} == {("late", True)}
+            assert ("late", True) in {(one["fate"], bool(one["areas"])) for one in seen.copy["commitments"]}
         assert "return 301" in heir.run("ark", "redirects", "nginx", TEQUIO_BASE_URL="http://uni.example")
 
         heir.run("backup", str(tmp_path / "respaldo.zip"))

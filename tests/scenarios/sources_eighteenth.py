@@ -47,7 +47,7 @@ def found_guanajuato(monkeypatch: pytest.MonkeyPatch) -> SimpleNamespace:
     tenure, plan = Tenure.objects.get(user__email="coordinacion@gto.example"), ActionPlan.objects.get()
     TOTP.activate(tenure.user, SECRET)
     chief = Officer(tenure.user, tenure.office)
-    told = {one[2]: one[3] for story in stories.values() for one in story["story"]}
+    told = {one[2]: one[3] for slug in ("mx", "gto") for one in reversed(stories[slug]["story"])}  # of each, the first
     world = SimpleNamespace(plan=plan, jurisdiction=plan.jurisdiction, coordination=chief, told=told)
     world.by, world.client, world.body = {"actor": chief, "at": AT}, browser(chief), Body.objects.get()
     return world

@@ -31,13 +31,13 @@ def ark(tmp_path_factory: pytest.TempPathFactory) -> Path:
         demo = copy_demo(tmp_path_factory)
         given = {"TEQUIO_DEMO": "1", "TEQUIO_BASE_URL": f"http://127.0.0.1:{demo.port}"}
         with neighbour._serve_witness(Witness(demo.home / "testigo"), "127.0.0.1", neighbour.witness_port(demo.port)):
-            writing = Installation(demo.home).start("ark", "write", "gto", str(stick / "arca.zip"), **given)
+            writing = Installation(demo.home).start("ark", "write", "ejemplo", str(stick / "arca.zip"), **given)
             said = writing.communicate()
         assert writing.returncode == 0, said
         shutil.rmtree(demo.home)
         shutil.unpack_archive(stick / "arca.zip", stick / "memoria de año")
 
-    return next(build_once(tmp_path_factory, "stick", write).glob("*/arca-gto-*"))
+    return next(build_once(tmp_path_factory, "stick", write).glob("*/arca-ejemplo-*"))
 
 
 def test_is_read_and_searched_without_a_network(ark: Path, chromium: Any) -> None:
@@ -51,16 +51,16 @@ def test_is_read_and_searched_without_a_network(ark: Path, chromium: Any) -> Non
         for event in ("requestfailed", "pageerror", "console"):
             page.on(event, lambda what: complaints.append(str(what)))
         page.goto((ark / names.FRONT).as_uri())
-        page.fill("#q", "el MUNICIPIO de leon")
+        page.fill("#q", "la TESORERIA de villa ejemplo")
         page.press("#q", "Enter")
         page.locator("#hits a").first.click()
         page.wait_for_url("**/data/p/**")
         page.evaluate("document.fonts.ready")
 
-        assert "Municipio de León" in page.inner_text("h1")
-        assert "Copia completa del sitio de Guanajuato" in page.inner_text("#ark-banner")
+        assert "Tesorería de Villa Ejemplo" in page.inner_text("h1")
+        assert "Copia completa del sitio de Villa Ejemplo" in page.inner_text("#ark-banner")
         assert page.evaluate("[...document.fonts].some(font => font.status == 'loaded')")
-        sought = {"instituto quien es responsable hoy": "Dejó de existir", "micrositio nunca existio": "Infografías"}
+        sought = {"comision quien es responsable hoy": "Dejó de existir", "micrositio nunca existio": "Caminatas"}
         for words, says in sought.items():
             page.goto(f"{ark.as_uri()}/{names.SEARCH}?q={words}")
             page.locator("#hits a").first.click()
@@ -72,14 +72,14 @@ def test_is_read_and_searched_without_a_network(ark: Path, chromium: Any) -> Non
             page.evaluate("document.fonts.ready")
         assert complaints == []
         assert [one for one in asked if not one.startswith(ark.as_uri())] == []
-        for name in (names.FRONT, f"{names.SEARCH}?q=actas", names.INDEX, names.name_page("/gto/")):
+        for name in (names.FRONT, f"{names.SEARCH}?q=actas", names.INDEX, names.name_page("/ejemplo/")):
             page.goto(f"{ark.as_uri()}/{name}")
             assert (browser.axe(page), browser.overflow(page)) == ([], 0), name
 
 
 def test_has_no_broken_link_and_names_no_account(ark: Path) -> None:
     assert list(find_flaws(ark)) == []
-    assert find_words(ark, ["coordinacion@gto.example", "leon@gto.example", "pbkdf2_", "Guanajuato"]) == {"Guanajuato"}
+    assert find_words(ark, ["coordinacion@ejemplo.example", "obras@ejemplo.example", "pbkdf2_", "Villa"]) == {"Villa"}
 
 
 def test_holds_for_verifiers_that_others_wrote(ark: Path) -> None:

@@ -15,6 +15,7 @@ from django.db import connection
 from django.test import Client
 from django.test.utils import CaptureQueriesContext
 
+from tequio.config.dating import fill_dates
 from tequio.config.living import TELLERS
 from tequio.consultations.tests import worlds as calls
 from tequio.gatherings import actions as gatherings
@@ -212,7 +213,16 @@ def test_the_demo_gives_fourteen_workshops_and_says_what_is_invented(db: None, a
         TELLERS[what](world.plan, told, {"actor": getattr(world, who), "at": datetime.fromisoformat(f"{day}T17:00Z")})
 
     assert world.jurisdiction.gatherings.filter(is_for_servants=True, state="reported").count() == 14
-    assert [(one.state, "inventad" in one.reason) for one in HeldItem.objects.all()] == [
-        ("signed", True),
-        ("refused", True),
-    ]
+    assert [(one.state, "inventad" in one.reason) for one in HeldItem.objects.all()] == [("signed", True)]
+
+
+@pytest.mark.postgres
+def test_the_demo_refuses_a_workshop_in_its_invented_town(db: None, at: datetime) -> None:
+    world = plans.nuevo_leon(at)
+    legal(world, at)
+
+    told_town = {"story": json.loads((ROOT / "demo/electoral/ejemplo.json").read_bytes())}
+    for day, who, what, told in fill_dates(told_town, date(2025, 3, 3))["story"]:
+        TELLERS[what](world.plan, told, {"actor": getattr(world, who), "at": datetime.fromisoformat(f"{day}T17:00Z")})
+
+    assert [one.state for one in HeldItem.objects.all()] == ["refused"]

@@ -10,6 +10,7 @@ import pytest
 from django.test import Client
 from django.urls import reverse
 
+from tequio.forum.standards.queries import judge_requirements
 from tequio.kit import clock, ids
 from tequio.kit.policy import Denied, Refused
 from tequio.notices.tasks.reminders import gather_duties
@@ -143,3 +144,18 @@ def test_the_monitor_names_a_fact_that_stops_the_clock(followed: SimpleNamespace
         found = {(one["code"], one["thing"], one["field"]) for one in named(look(followed, pages=0))}
 
     assert found >= {("figure", followed.plan.urn, "reported_until"), ("late-unlisted", followed.lab.urn, "missed_on")}
+
+
+def test_requirements_are_unknown_where_all_plans_are_past(world: SimpleNamespace) -> None:
+    def read_lights() -> set[tuple[str, bool]]:
+        return {(one.light, one.due is not None) for one in judge_requirements(world.jurisdiction, LATER.date())}
+
+    assert ("unmet", True) in read_lights()
+    close(world)
+
+    assert read_lights() == {("met", False), ("unknown", False)}
+    with clock.frozen(LATER):
+        page = Client().get(reverse("forum:standards", args=[world.jurisdiction.slug])).text
+    assert "Este sitio solo tiene información hasta el 15 de noviembre de 2024." in page
+    close(world, None)
+    assert ("unmet", True) in read_lights()

@@ -232,7 +232,7 @@ def report_and_prove(world: SimpleNamespace, workshop: Workshop) -> None:
     page = world.staff(workshop.gathering.address("report"))
     if not page.is_visible("[name=tareas-0-text]"):
         page.click("details:has([name=tareas-0-text]) > summary")
-    for n, (text, _owner) in enumerate(TOLD["workshop_report"]["recommendations"]):
+    for n, text in enumerate(TOLD["workshop_report"]["recommendations"]):
         fill(page, **{f"tareas-{n}-text": text, f"tareas-{n}-owner": world.institutions.culture.pk})
     send(page, summary="Cada equipo explicó su gráfica.", licence=LICENCE)
     page.click("#reporte a[href$='evidencia/']")
@@ -256,7 +256,7 @@ def read_what_came_of_it(workshop: Workshop, visit: Visit) -> None:
     for text in (shown, report):
         places = [text.index(one["title"][:20]) for one in TOLD["workshop"]["programme"]]
         assert places == sorted(places)
-        assert all(one in text for one, _owner in TOLD["workshop_report"]["recommendations"])
+        assert all(one in text for one in TOLD["workshop_report"]["recommendations"])
         assert ("CC BY-NC-SA 4.0" in text, "Cívica Digital" in text, "Fulana" in text) == (True, True, False)
     assert "13 49 2" in report
     assert "Equipo Maguey" in shown

@@ -88,9 +88,9 @@ class Teller:
             for code, why in told["values"].items()
         ]
         self._edit_section("values", {"relevance": texts.get("relevance", "")}, values)
-        self._edit_section(
-            "sdgs", {}, [{"goal": int(code.split(".")[0]), "target": code, "text": ""} for code in told["sdgs"]]
-        )
+        targets = told["sdgs"] if isinstance(told["sdgs"], dict) else dict.fromkeys(told["sdgs"], "")
+        goals = [{"goal": int(code.split(".")[0]), "target": code, "text": text} for code, text in targets.items()]
+        self._edit_section("sdgs", {}, goals)
         resources = [
             {"kind": kind, "text": text, "unit": unit, "count": count} for kind, text, unit, count in told["resources"]
         ]

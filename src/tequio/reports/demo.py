@@ -19,11 +19,12 @@ from tequio.evidence.vocab import EvidenceKind
 from tequio.files.vocab import Licence
 from tequio.gatherings.actions import add_lesson
 from tequio.people.models import Institution
+from tequio.plans.actions import close_reporting, save_deliverables
 from tequio.plans.models import ActionPlan
 from tequio.reports import actions
 from tequio.reports.models import Report
 from tequio.reports.vocab import KINDS
-from tequio.tracking.actions import submit_evidence
+from tequio.tracking.actions import report_prior_status, submit_evidence
 from tequio.tracking.evaluations.actions import link_gathering
 from tequio.training.models import Workshop
 
@@ -75,11 +76,28 @@ def tell_links(plan: ActionPlan, told: _Told, who: _Told) -> None:
             link_gathering(commitment=commitment, gathering=met, **who)
 
 
-def tell_cited_diagnosis(plan: ActionPlan, told: _Told, who: _Told) -> None:
-    """Hand in the page of the place's diagnosis as evidence."""
-    study = Diagnosis.objects.get(jurisdiction=plan.jurisdiction)
-    url = settings.BASE_URL + study.get_absolute_url()
-    _hand_in(plan, told, who, kind=EvidenceKind.LINK, title=study.title, licence=Licence.CC_BY, url=url)
+def tell_deliverable_pages(plan: ActionPlan, told: _Told, who: _Told) -> None:
+    """Give each deliverable a page of this site: by its path, or that of the place's diagnosis."""
+    commitment = _find_numbered(plan, told["commitment"])
+    named = {"diagnosis": Diagnosis.objects.get(jurisdiction=plan.jurisdiction).get_absolute_url()}
+    urls = [settings.BASE_URL + named.get(path, path) for path in told["paths"]]
+    rows = [
+        {"milestone": one.milestone, "title": one.title, "step": one.step, "url": url}
+        for one, url in zip(commitment.deliverables.all(), urls, strict=True)
+    ]
+    save_deliverables(commitment=commitment, rows=rows, revision=None, reason="Se agregan sus ligas.", **who)
+
+
+def tell_finished(plan: ActionPlan, told: _Told, who: _Told) -> None:
+    """Note the milestones of a commitment as finished, each on its day, as its final report tells."""
+    leaves = _find_numbered(plan, told["commitment"]).milestones.order_by("order", "pk")
+    for leaf, day in zip(leaves, told["days"], strict=True):
+        report_prior_status(milestone=leaf, status="finished", finished_on=date.fromisoformat(day), **who)
+
+
+def tell_last_day(plan: ActionPlan, told: _Told, who: _Told) -> None:
+    """Say up to which day the sources tell of a plan."""
+    close_reporting(plan=plan, on=date.fromisoformat(told["on"]), source=told["source"], **who)
 
 
 def tell_photograph(plan: ActionPlan, told: _Told, who: _Told) -> None:
@@ -120,6 +138,8 @@ TELLERS = {
     "report_renewed": tell_next_version,
     "lessons_left": tell_lessons,
     "gatherings_linked": tell_links,
-    "diagnosis_as_evidence": tell_cited_diagnosis,
+    "deliverables_linked": tell_deliverable_pages,
+    "finished_before": tell_finished,
+    "reporting_closed": tell_last_day,
     "drawn_photograph": tell_photograph,
 }

@@ -106,11 +106,10 @@ def test_a_pasted_list_is_not_numbered_twice(at: datetime, client: Client) -> No
 @pytest.mark.postgres
 def test_the_demo_has_the_institutions_of_its_source(at: datetime) -> None:
     world = plans.nuevo_leon(at)
-    for _day, who, kind, told in json.loads(
+    for _day, _who, kind, told in json.loads(
         (Path(__file__).parents[4] / "demo/agreements/nuevo-leon.json").read_bytes()
     ):
-        actor = world.liaison if who == "culture" else world.coordination
-        demo.TELLERS[kind](world.plan, told, {"actor": actor, "at": at.replace(year=2025)})
+        demo.TELLERS[kind](world.plan, told, {"actor": world.coordination, "at": at.replace(year=2025)})
     counts = {one.institution.name.split()[-1]: one.practices.count() for one in Pledge.objects.all()}
     assert counts == {
         "Administración": 3,

@@ -38,9 +38,9 @@ _SUBJECTS = {
 
 
 def fill_catalogue(plan: Any, told: Told, who: Told) -> None:
-    """Publish invented datasets until the place has `count` of them; `progress` hears of each."""
+    """Publish invented datasets of its sample institutions until the place has `count`; `progress` hears of each."""
     place, chance = plan.jurisdiction, Random(1000)  # noqa: S311 (no secret)
-    bodies = list(Institution.objects.listed().filter(jurisdiction=place).order_by("pk"))
+    bodies = list(Institution.objects.listed().filter(jurisdiction=place, name__icontains="de muestra").order_by("pk"))
     made = Dataset.objects.filter(jurisdiction=place, source=_SOURCE).count()
     tables: dict[str, Prepared] = {}
     with TemporaryDirectory(dir=files.incoming_folder()) as folder:

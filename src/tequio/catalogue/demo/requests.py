@@ -27,16 +27,16 @@ HEADER = (
 YEARS = (2021, 2022, 2023)
 # Who answers each topic, and how much it was asked about in each year: the first three of 2023 are not those of all.
 TOPICS = {
-    "Agua y drenaje": ("Servicios de Agua y Drenaje", (4, 21, 13)),
-    "Contratos y licitaciones": ("Secretaría de Administración", (19, 16, 11)),
-    "Sueldos y nómina": ("Secretaría de Finanzas", (18, 13, 9)),
-    "Transporte público": ("Secretaría de Movilidad", (7, 9, 19)),
-    "Calidad del aire": ("Secretaría de Medio Ambiente", (5, 7, 16)),
-    "Seguridad pública": ("Secretaría de Seguridad", (14, 11, 10)),
-    "Salud": ("Secretaría de Salud", (16, 8, 6)),
-    "Obra pública": ("Secretaría de Movilidad", (7, 6, 7)),
-    "Becas y apoyos": ("Secretaría de Igualdad e Inclusión", (7, 6, 6)),
-    "Cultura": ("Secretaría de Cultura", (3, 3, 3)),
+    "Agua y drenaje": ("Área inventada de Agua", (4, 21, 13)),
+    "Contratos y licitaciones": ("Área inventada de Compras", (19, 16, 11)),
+    "Sueldos y nómina": ("Área inventada de Personal", (18, 13, 9)),
+    "Transporte público": ("Área inventada de Vialidad", (7, 9, 19)),
+    "Calidad del aire": ("Área inventada de Ambiente", (5, 7, 16)),
+    "Seguridad pública": ("Área inventada de Vigilancia", (14, 11, 10)),
+    "Salud": ("Área inventada de Clínicas", (16, 8, 6)),
+    "Obra pública": ("Área inventada de Vialidad", (7, 6, 7)),
+    "Becas y apoyos": ("Área inventada de Apoyos", (7, 6, 6)),
+    "Cultura": ("Área inventada de Artes", (3, 3, 3)),
 }
 # INEGI's keys.
 MUNICIPALITIES = {

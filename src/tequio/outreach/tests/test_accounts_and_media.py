@@ -152,4 +152,8 @@ def test_the_demo_has_the_accounts_of_the_axes_and_says_what_it_invents(db: None
         assert all(f'"{told[name]}"' in (demo / "guanajuato.json").read_text("utf-8") for name in here if name in told)
         TELLERS[teller](world.plan, told | here, {"actor": world.coordination, "at": at})
     assert sorted(one.name for one in Handle.objects.all()) == ["@CongresoGto", "@CongresoGto", "@LABLeón_", "LAB León"]
-    assert Message.objects.filter(text__contains="inventado").count() == ReplyTally.objects.get(month="").received == 8
+    for _day, _who, teller, told in json.loads((demo / "inbox/ejemplo.json").read_text("utf-8")):
+        TELLERS[teller](world.plan, told | here, {"actor": world.coordination, "at": at})
+    assert (
+        Message.objects.filter(author__contains="inventada").count() == ReplyTally.objects.get(month="").received == 8
+    )

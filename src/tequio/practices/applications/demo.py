@@ -32,7 +32,9 @@ def tell_application(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str
     by = {**who, "actor": Visitor(account)}
     values = {**told, "began_on": date.fromisoformat(told["began_on"]), "allows_bank": True, "accepts_bases": True}
     values |= {"components": Component.values, "partners": [Partner.PUBLIC, Partner.CIVIL_SOCIETY]}
-    by["application"] = actions.draft_application(call=plan.jurisdiction.practice_calls.get(), values=values, **by)
+    by["application"] = actions.draft_application(
+        call=plan.jurisdiction.practice_calls.latest("pk"), values=values, **by
+    )
     actions.attach_evidence(
         kind=AttachmentKind.PORTAL, title=told["title"], url=f"https://{told['site']}/", has_consent=True, **by
     )
@@ -43,7 +45,7 @@ def tell_application(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str
 
 def tell_admissions(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:
     """Admit all that waits, but for the folios that have a reason against them."""
-    for one in plan.jurisdiction.practice_calls.get().applications.filter(state=ApplicationState.SUBMITTED):
+    for one in plan.jurisdiction.practice_calls.latest("pk").applications.filter(state=ApplicationState.SUBMITTED):
         against = told["rejected"].get(one.folio)
         actions.decide_admission(application=one, is_admitted=not against, reason=against or told["reason"], **who)
 

@@ -21,8 +21,6 @@ def tell_sheet(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]
         actions.WORKFLOW.change(item=sheet, values=values, reason="Se añadieron su alcance y sus etiquetas.", **who)
     else:
         values["institution"] = Institution.objects.listed().get(jurisdiction=place, name=told["institution"])
-        values["pledged"] = queries.find_pledged().get(title=told["pledged"]).key
-        values["exercises"] = [one.urn for one in queries.list_exercises(place)[:1]]
         sheet = actions.draft_sheet(jurisdiction=place, kind=told["kind"], values=values, **who)
         actions.WORKFLOW.publish(item=sheet, **who)
     actions.translate_sheet(sheet=sheet, values=told.get("english", {}), **who)

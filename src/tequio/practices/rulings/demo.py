@@ -17,7 +17,7 @@ from tequio.practices.rulings import actions
 
 def tell_ruling(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any]) -> None:
     """Freeze the act, attest it with a page that says that nobody signed, publish it and announce the ceremony."""
-    ruling = actions.freeze_ruling(call=plan.jurisdiction.practice_calls.get(), city=told["city"], **who)
+    ruling = actions.freeze_ruling(call=plan.jurisdiction.practice_calls.latest("pk"), city=told["city"], **who)
     sample = Paper("Muestra: hoja de firmas", "es-mx", ruling.document["ruled_on"], blocks=(Paragraph(told["scan"]),))
     scan, numbers = (
         SimpleUploadedFile("muestra.pdf", typeset.pdf(sample)),

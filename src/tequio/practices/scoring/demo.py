@@ -23,7 +23,7 @@ def tell_jury(plan: ActionPlan, told: Mapping[str, Any], who: Mapping[str, Any])
     """Seat some institutions, whose members accept, and publish the list."""
     place, at = plan.jurisdiction, who["at"]
     jury = seating.set_jury_rules(
-        call=place.practice_calls.get(), values={"scores_due": date.fromisoformat(told["scores_due"])}, **who
+        call=place.practice_calls.latest("pk"), values={"scores_due": date.fromisoformat(told["scores_due"])}, **who
     )
     for number, (name, short, sector) in enumerate(told["seats"], start=1):
         body = institution_called(place, name) or add_institution(

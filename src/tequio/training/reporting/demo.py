@@ -60,14 +60,13 @@ def tell_workshop(plan: Any, told: Told, who: Told) -> None:
 def tell_workshop_report(plan: Any, told: Told, who: Told) -> None:
     """Report on a workshop with what its door counted, or with typed counts; hand it in for its milestone."""
     held = workshops_of(plan.jurisdiction, who["actor"]).get(gathering__title=told["title"])
-    met, known = held.gathering, InstitutionNames(plan.jurisdiction)
+    met = held.gathering
     counts = offer_counts(met) or told["counts"]
     said = {name: told[name] for name in ("summary", "credit", "licence")} | {
         "attendance": [{"sector": sector, **row} for sector, row in counts.items()],
         "minute": {"parties": "\n".join(queries.offer_institutions(held))},
         "moments": [],
-        "lessons": [],
-        "tasks": [{"text": text, "owner": known.find(owner)} for text, owner in told["recommendations"]],
+        "lessons": [{"kind": "recommendation", "text": text} for text in told["recommendations"]],
         "revision": met.revision,
     }
     report = report_workshop(gathering=met, told=said, **who)

@@ -197,7 +197,7 @@ def test_is_told_by_the_demo(world: Any) -> None:
     for day, _who, what, told, *_rest in sorted(story, key=lambda line: line[0]):
         if what in demo.TELLERS:
             who = {"actor": world.coordination, "at": datetime.fromisoformat(f"{day}T17:00Z")}
-            demo.TELLERS[what](world.plan, told | ({"milestone": 1} if "milestone" in told else {}), who)
+            demo.TELLERS[what](world.plan, told | ({"milestone": 1} if told.get("recommendations") else {}), who)
 
     assert [read_matrix()[1][name] for name in ("on", "institutions", "people")] == ["2024-05-30", "13", "49"]
     assert Evidence.objects.filter(file__is_private=False).count() == 1

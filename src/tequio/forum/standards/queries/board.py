@@ -13,13 +13,14 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from tequio.forum.standards.vocab import LIGHTS
-from tequio.kit.cache import cached_each
+from tequio.kit.cache import cached, cached_each
 from tequio.kit.event import json_value
 from tequio.kit.part import keep_used, list_off
 from tequio.kit.requirement import WARNING_DAYS, Light, Requirement, Showing, Standing, standings
 from tequio.kit.text import natural
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
+from tequio.plans.queries import find_last_reported
 from tequio.record import queries as record
 from tequio.web.templatetags.tequio import day
 
@@ -125,6 +126,11 @@ def judge_requirements(place: Jurisdiction, today: date) -> list[Standing]:
         for one in answer
         if not ((asked := one.requirement).is_local and place.level == Level.COUNTRY)
     ]
+    if (until := cached(find_last_reported, place)) and until < today:
+        says = _("This site only has information up to %(day)s.") % {"day": day(until)}
+        found = [
+            replace(one, due=None) if one.is_met else Standing(one.requirement, Light.UNKNOWN, says) for one in found
+        ]
     return sorted(found, key=lambda one: (one.requirement.is_local, natural(one.requirement.code)))
 
 
