@@ -96,6 +96,8 @@ def matches_search(text: str, *parts: object) -> bool:
 
 def list_words(parts: Sequence[str], last: str) -> str:
     """Write “a, b y c”; Django's own leaves out the space after a comma in Mexico."""
+    if not parts:
+        return ""
     if last == "y" and re.match("h?i[^aeou]", fold(parts[-1])):
         last = "e"
     return f"{', '.join(parts[:-1])} {last} {parts[-1]}" if len(parts) > 1 else parts[0]
