@@ -120,7 +120,7 @@ class PaceOut(Schema):
     in_time: int = Field(description="How many of those by their last day in time")
     waiting: int = Field(description="How many wait for an answer")
     overdue: int = Field(description="How many of those past their last day, today in that place")
-    median_days: float | None = Field(description="Median of the days from question to answer; null before the first")
+    median_days: float | None = Field(description="Median of the calendar days that those answered took; null if none")
 
 
 class Contributions(Paging):

@@ -100,7 +100,7 @@ class Talk:
 
 @dataclass(frozen=True)
 class Pace:
-    """How soon a place answers. `median` is in days, with one decimal; None before the first answer."""
+    """How soon a place answers. `median` is of those answered, in calendar days; None before the first answer."""
 
     received: int
     answered: int
@@ -108,6 +108,12 @@ class Pace:
     overdue: int
     in_time: int
     median: float | None
+    waiting_since: date | None = None
+
+    @property
+    def median_text(self) -> str:
+        """The median as a page says it: a wait of an hour is not one of no days."""
+        return "<1" if (self.median or 0) < 1 else f"{self.median:,g}"
 
 
 def rules_of(jurisdiction: Jurisdiction) -> Rules:
@@ -386,4 +392,5 @@ def _measure_pace(place: Jurisdiction, rows: list[_Asked], today: date) -> Pace:
         overdue=sum(1 for _asked, answered, due in rows if not answered and due and due < today),
         in_time=sum(1 for _asked, answered, due in rows if answered and due and place.day_of(answered) <= due),
         median=round(statistics.median(waits), 1) if waits else None,
+        waiting_since=min((place.day_of(asked) for asked, answered, _due in rows if not answered), default=None),
     )
