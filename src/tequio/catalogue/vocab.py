@@ -3,11 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
+from typing import Any
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
+from tequio.kit.figures import find_share, write_percent
 from tequio.kit.language import choose_words
 
 ALL_PLACES = "datos"  # where an address names its place; none may be called so
@@ -112,3 +114,10 @@ MAP_ROLES = ({Role.LATITUDE, Role.LONGITUDE}, {Role.GEOMETRY})
 def choose_sentence(text: Mapping[str, str]) -> str:
     """Return what a report says in both languages, in the reader's."""
     return choose_words(text["es"], text["en"])
+
+
+def tell_score(score: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a family of quality as a page says it. Where nothing was there to be counted it has no `points`."""
+    share = find_share(score["good"], score["all"])
+    points = None if share is None else score["points"]
+    return {**score, "points": points, "percent": write_percent(share), "text": choose_sentence(score["text"])}

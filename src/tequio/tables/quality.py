@@ -42,6 +42,11 @@ class Score:
         """From 0 to 100, rounded down: 100 is only what has no fault. Of nothing at all, everything is good."""
         return 100 * self.good // self.all if self.all else 100
 
+    @property
+    def points_text(self) -> str:
+        """The points as a report writes them: a dash where nothing was there to be counted."""
+        return str(self.points) if self.all else "–"
+
     def say(self, tongue: Tongue = ENGLISH) -> str:
         """Return what was counted, in a sentence."""
         values: dict[str, Value] = {"good": self.good, "all": self.all}

@@ -18,7 +18,7 @@ FACETS: Mapping[str, tuple[Any, Mapping[str, Any]]] = {
     PLACE: (_("State or municipality"), {}),
     "theme": (_("Topic"), dict(Theme.choices)),
     INSTITUTION: (_("Institution"), {}),
-    "fresh": (_("Updates"), {YES: _("Up to date"), NO: _("Update overdue")}),
+    "fresh": (_("Updates"), {YES: _("Not overdue, or without a date for it"), NO: _("Update overdue")}),
     "map": (_("Map"), {YES: _("With a map")}),
     "by_sex": (_("Sex"), dict(BySex.choices)),
     "gender": (_("Gender perspective"), {YES: _("With a gender perspective")}),

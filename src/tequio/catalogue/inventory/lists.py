@@ -16,6 +16,7 @@ from tequio.catalogue.inventory import policies, queries
 from tequio.catalogue.inventory.models import Appraisal, Attribute, Holding, Line, Need, Phase, Strategy, Want
 from tequio.catalogue.inventory.vocab import CHECKS, STANDINGS, Existence, Medium, Outcome, Priority, Quality, Result
 from tequio.catalogue.vocab import State
+from tequio.kit.figures import write_part
 from tequio.kit.text import matches_search
 from tequio.people.models import Jurisdiction
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Code, Column, Filter, ForPrograms, Order, PublicList, Urn
@@ -92,9 +93,10 @@ def _show_existence(holding: Any) -> list[Any]:
     return [Badge(found.label)]
 
 
-def _count_holdings(place: Jurisdiction) -> Sequence[tuple[int, Any]]:
+def _count_holdings(place: Jurisdiction) -> Sequence[tuple[Any, Any]]:
     sums = queries.sum_holdings(place)
-    return [(sum(getattr(one, code) for one in sums), label) for code, label in Existence.choices]
+    listed = sum(one.listed for one in sums)
+    return [(write_part(sum(getattr(one, code) for one in sums), listed), label) for code, label in Existence.choices]
 
 
 HOLDINGS = _describe_lines(
@@ -137,6 +139,10 @@ def _link_to_lines(row: queries.Sum) -> Link:
     return Link(row.listed, f"{address}?institution={row.institution.public_id}")
 
 
+def _show_poor(row: queries.Sum) -> str:
+    return write_part(row.poor if row.rated else None, row.rated)
+
+
 SUMS = PublicList(
     **_frame_list("inventory_sums"),
     route="inventario-por-institucion",
@@ -148,7 +154,9 @@ SUMS = PublicList(
         Column("institution", _("Institution"), value=lambda one: one.institution.name),
         Column("listed", _("In its inventory"), int, cell=_link_to_lines),
         *(Column(code, label, int) for code, label in Existence.choices),
-        Column("poor", _("Of poor quality"), int),
+        Column("poor", _("Of poor quality, among those rated"), int, cell=_show_poor, where=PAGE),
+        Column("poor", _("Of poor quality"), int, where=DATA),
+        Column("rated", _("With their quality rated"), int, where=DATA),
     ),
     url=lambda one: one.institution.name_url,
     figures=_count_holdings,

@@ -51,6 +51,7 @@ class Sum:
     closed: int
     missing: int
     poor: int
+    rated: int = 0  # those whose quality is told
 
 
 @dataclass(frozen=True)
@@ -123,10 +124,10 @@ def sum_holdings(jurisdiction: Jurisdiction) -> list[Sum]:
     counts: defaultdict[str, Counter[str]] = defaultdict(Counter)
     rows = published_lines(Holding).filter(jurisdiction=jurisdiction).values_list("body", "existence", "quality")
     for body, existence, quality in rows:
-        counts[body].update(("listed", existence, quality))
+        counts[body].update(("listed", existence, quality, "rated" if quality else ""))
     bodies = Institution.objects.listed().filter(public_id__in=counts).select_related("jurisdiction")
     return [
-        Sum(one, *(counts[one.public_id][word] for word in ("listed", *Existence.values, Quality.POOR)))
+        Sum(one, *(counts[one.public_id][word] for word in ("listed", *Existence.values, Quality.POOR, "rated")))
         for one in sorted(bodies, key=lambda one: fold(one.name))
     ]
 

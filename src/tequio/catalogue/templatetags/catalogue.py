@@ -32,5 +32,11 @@ def has_map(version: Version) -> bool:
 
 @register.filter
 def lowest_points(version: Version) -> int | None:
-    """Return the lowest score of a version: the weakest family speaks for it, so that no mean hides a fault."""
-    return min((one["points"] for one in version.quality.get("scores", ())), default=None)
+    """Return the lowest score of a version: the weakest family speaks for it, so that no mean hides a fault.
+
+    A table without cells has none.
+    """
+    scores = version.quality.get("scores", ())
+    if any(one.get("family") == "contextual" and not one["all"] for one in scores):
+        return None
+    return min((one["points"] for one in scores), default=None)

@@ -138,8 +138,11 @@ def test_months_are_drawn_in_their_places_and_lead_to_their_rows(world: SimpleNa
 
     page = start.send("Calcular", {"agrupar": ["fecha_recepcion.mes", ""], "medir": "monto.suma"})
 
-    assert page.sentence == "Suma de monto por mes de fecha_recepcion, en las 70 filas de la tabla."
-    assert page.rows[1] == ["enero 2023", "8 11.4 %", "8,002.00"]
+    assert page.sentence == (
+        "Suma de monto por mes de fecha_recepcion, en las 70 filas de la tabla. "
+        "Las filas sin dato en monto no entran en esa cifra."
+    )
+    assert page.rows[1] == ["enero 2023", "8 11 %", "8,002.00"]
     places = [float(one[:-1]) for one in page.tree.xpath("//*[@class='over-time']/rect/@x")]
     assert [round(one * 11 / 100) for one in places] == [0, 2, 4, 6, 8, 10]
     assert len(page.click("marzo 2023", "//tbody").rows) == 8

@@ -125,8 +125,8 @@ def test_data_are_open_while_their_dataset_stands(nl):
     for more in (*[{"dataset": public}] * 2, *[{"exists": False}] * 3, {"state": "withdrawn"}, {"state": "draft"}):
         add_holding(nl.culture, **more)
     add_holding(nl.foreign)
-    assert queries.sum_holdings(nl.jurisdiction) == [queries.Sum(nl.culture, 6, 2, 1, 3, 1)]
-    assert [count for count, _words in HOLDINGS.figures(nl.jurisdiction)] == [2, 1, 3]
+    assert queries.sum_holdings(nl.jurisdiction) == [queries.Sum(nl.culture, 6, 2, 1, 3, 1, 1)]
+    assert [count for count, _words in HOLDINGS.figures(nl.jurisdiction)] == ["2 de 6", "1 de 6", "3 de 6"]
     told = read_context("/nl/inventario-de-datos/", nl.liaison)
     assert (told["drafts"], told["page_obj"].paginator.count) == (1, 8)
     own, every = (forms.LineForm(None, line=line, actor=one).fields for one in (nl.liaison, nl.coordination))

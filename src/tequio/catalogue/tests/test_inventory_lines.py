@@ -11,6 +11,7 @@ from typing import Any
 
 import pytest
 from django.test import Client
+from lxml import html
 
 from tequio.catalogue.inventory import actions, queries
 from tequio.catalogue.inventory.lists import LISTS
@@ -102,7 +103,9 @@ def test_inventories_are_summed_by_institution_also_after_a_merge(world: SimpleN
     sums = Client().get("/nl/inventario-por-institucion.csv").text.splitlines()
     own = Client().get("/nl/inventario-de-datos.json", {"institution": culture.public_id}).json()["records"]
 
-    assert sums[1:] == ["Secretaría de Cultura,3,1,1,1,1", "Secretaría de Participación,1,0,1,0,0"]
+    assert sums[1:] == ["Secretaría de Cultura,3,1,1,1,1,3", "Secretaría de Participación,1,0,1,0,0,0"]
+    page = html.fromstring(Client().get("/nl/inventario-por-institucion/").text)
+    assert [one.text_content().strip() for one in page.xpath("//tbody/tr/td[last()]")] == ["1 de 3", "sin dato"]
     assert {one["title"]: one["existence"] for one in own} == {
         "Teatros": "closed",
         "Solicitudes": "open",

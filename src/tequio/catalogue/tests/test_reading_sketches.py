@@ -40,7 +40,7 @@ def test_a_column_is_sketched_by_its_summary():
     (sketch,) = sketch_columns(
         Version(rows=300), [Column(name="monto", kind="integer", type="BIGINT", summary=summary)]
     )
-    assert_has(vars(sketch), empty=100, share=66, least="1", most="1,000", common=[Bar("9", 50, 25)], others=150)
+    assert_has(vars(sketch), empty=100, least="1", most="1,000", common=[Bar("9", 50, 25)], others=150)
     assert (sketch.bins, sketch.tallest.count) == (
         [Bar("1", 1, 2), Bar("2 – 8", 0, 0), Bar("9 – 1,000", 199, 100)],
         199,
@@ -54,7 +54,7 @@ def test_findings_and_headings_go_by_the_titles_of_columns():
     )
     quality = {
         "findings": [{"column": "mpio", "text": text}, {"column": "a_b"}] * 2,
-        "scores": [{"family": "intrinsic", "points": 9, "text": text}],
+        "scores": [{"family": "intrinsic", "good": 9, "all": 100, "points": 9, "text": text}],
     }
     assert_has(
         told := versions.tell_quality(Version(quality=quality), columns),

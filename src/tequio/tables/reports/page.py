@@ -69,7 +69,8 @@ def _table_html(caption: str, heads: list[str], body: str) -> str:
 
 def _score_html(one: Score, tongue: Tongue) -> str:
     family = escape(tongue.gettext(str(one.family)))
-    return f'<tr><th scope="row">{family}</th><td class="n">{one.points}</td><td>{escape(one.say(tongue))}</td></tr>'
+    said = escape(one.say(tongue))
+    return f'<tr><th scope="row">{family}</th><td class="n">{one.points_text}</td><td>{said}</td></tr>'
 
 
 def _finding_html(one: Finding, tongue: Tongue) -> str:

@@ -29,7 +29,7 @@ def lines(assessment: Assessment, tongue: Tongue = ENGLISH) -> Iterator[str]:
         yield f"  {column.name:<{width}}  {_column_text(column)}"
     yield ""
     for score in scores(assessment):
-        yield f"  {tongue.gettext(str(score.family)):<{width}}  {score.points:>3}  {score.say(tongue)}"
+        yield f"  {tongue.gettext(str(score.family)):<{width}}  {score.points_text:>3}  {score.say(tongue)}"
     yield ""
     if not assessment.findings:
         yield tongue.gettext(_FINE)

@@ -61,9 +61,16 @@ def say_answer(wish: Wish, found: int, total: int) -> str:
         return f"{rows[0].upper()}{rows[1:]}. {_say_order(wish)}".strip()
     told = {"what": wish.measure or _("Number of rows"), "rows": rows}
     if not wish.groups:
-        return _("%(what)s, in %(rows)s.") % told
+        return _("%(what)s, in %(rows)s.") % told + _say_gaps(wish, total)
     groups = list_words([str(one) for one in wish.groups], _("and"))
-    return _("%(what)s by %(groups)s, in %(rows)s.") % (told | {"groups": groups})
+    return _("%(what)s by %(groups)s, in %(rows)s.") % (told | {"groups": groups}) + _say_gaps(wish, total)
+
+
+def _say_gaps(wish: Wish, total: int) -> str:
+    """Say that a sum or an average is of fewer cells than there are rows."""
+    if wish.measure is None or not 0 < wish.measure.field.filled < total:
+        return ""
+    return " " + _("Rows in which %(column)s is empty are left out of that figure.") % {"column": wish.measure.field}
 
 
 def _say_order(wish: Wish) -> str:

@@ -25,6 +25,7 @@ from tequio.catalogue.explorer.vocab import BY_COUNT, BY_MEASURE, Holds, Test
 from tequio.catalogue.explorer.wish import Wish
 from tequio.catalogue.queries.copies import ask_version
 from tequio.catalogue.views.asked import find_rows
+from tequio.kit.figures import find_share
 from tequio.kit.part import keep_used
 from tequio.kit.route import address_of
 from tequio.people.queries import Request
@@ -146,7 +147,7 @@ def _show_groups(controls: Controls, found: int) -> dict[str, Any]:
             "names": [Truncator(one).chars(saying.LONG) for one in saying.name_group(wish, row)],
             "url": _link_group(controls, row),
             "count": (count := row[len(wish.groups)]),
-            "share": f"{100 * count / (found or 1):.1f}",
+            "share": find_share(count, found),
             "figure": saying.show_figure(wish, row),
             "bar": bar,
         }

@@ -16,6 +16,7 @@ from tequio.catalogue.planning import actions, forms, policies, queries
 from tequio.catalogue.planning.lists import LINE_COLUMNS, PUBLICATION_PLANS
 from tequio.catalogue.planning.models import PublicationPlan
 from tequio.kit.clock import now
+from tequio.kit.figures import write_part
 from tequio.kit.policy import require
 from tequio.people.queries import Officer, Request
 from tequio.record import queries as record
@@ -53,7 +54,7 @@ def show_plan(request: Request, public_id: str, slug: str) -> HttpResponse:
         "catalogue/planning/plan.html",
         plan=plan,
         lines=lines,
-        counts=[(count, one.label) for one, count in counted.items()],
+        counts=[(write_part(count, sum(counted.values())), one.label) for one, count in counted.items()],
         due_on=plan.due_on or queries.deadline_of(plan.jurisdiction).day_in(plan.year),
         headings=[_("Dataset"), _("Committed date"), _("Update period"), _("How it stands")],
         may_change=buttons.urls.pop("change", ""),

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.models import Column, Dataset, Distribution, Version
 from tequio.catalogue.queries.signed import hold_against_record
 from tequio.catalogue.reading import vocab
-from tequio.catalogue.vocab import Shape, choose_sentence
+from tequio.catalogue.vocab import Shape, choose_sentence, tell_score
 from tequio.kit.days import write_day
 from tequio.record import queries as record
 from tequio.tables.query.writing import MOST_SHEET_ROWS
@@ -64,8 +64,7 @@ def tell_quality(version: Version, columns: Sequence[Column]) -> dict[str, Any]:
     A finding whose sentence could quote the file has none: `untold` counts those, and `untold_columns` says where.
     """
     scores = [
-        dict(zip(("question", "name"), vocab.FAMILIES[one["family"]], strict=True))
-        | {"points": one["points"], "text": choose_sentence(one["text"])}
+        dict(zip(("question", "name"), vocab.FAMILIES[one["family"]], strict=True)) | tell_score(one)
         for one in version.quality.get("scores", ())
     ]
     said: Sequence[Mapping[str, Any]] = version.quality.get("findings", ())

@@ -9,7 +9,7 @@ from django.utils.translation import ngettext
 
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.vocab import ADVICE, FAMILIES, Stage
-from tequio.catalogue.vocab import choose_sentence
+from tequio.catalogue.vocab import choose_sentence, tell_score
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE
 
 
@@ -27,10 +27,7 @@ def describe_report(upload: Upload) -> dict[str, Any]:
     kept = [one for one in findings if not one["is_loss"]]
     losses = [one for one in findings if one["is_loss"]]
     faults = [one for one in kept if one["severity"] != "note"]
-    scores = [
-        one | {"text": choose_sentence(one["text"]), "question": FAMILIES[one["family"]]}
-        for one in upload.report.get("scores", ())
-    ]
+    scores = [tell_score(one) | {"question": FAMILIES[one["family"]]} for one in upload.report.get("scores", ())]
     personal = _tell_personal(upload) if upload.stage == Stage.READY else []
     kind, verdict = _tell_verdict(upload, len(losses), len(faults), is_personal=bool(personal))
     problem = upload.report.get("problem")
