@@ -35,6 +35,8 @@ def test_means_guesses_losses_and_cut_answers_are_not_added_up() -> None:
 
     assert "suman" not in cut + others
     assert cut.index("solo cuentan las primeras") < cut.index("más alta")
+    assert "La más baja entre las que se muestran: " in cut
+    assert "La más baja es" not in cut
 
 
 @pytest.mark.parametrize(

@@ -52,10 +52,13 @@ def _name_equals(labels: Sequence[str], one: Series, numbers: Sequence[int]) -> 
     return {"names": name_some([labels[n] for n in numbers]), "amount": write_amount(one.values[numbers[0]], one.unit)}
 
 
-def _tell_ranking(labels: Sequence[str], one: Series, *, is_brief: bool = False) -> Iterator[str]:
+def _tell_ranking(labels: Sequence[str], one: Series, *, is_brief: bool = False, is_cut: bool = False) -> Iterator[str]:
     first, last = _find_all(one, max), _find_all(one, min)
     top = _name_equals(labels, one, first)
-    if len(one.values) == 1:
+    if is_cut and len(one.values) > 1:  # a row that is not shown may be higher, or lower
+        yield _("The highest among those shown: %(names)s, with %(amount)s.") % top
+        yield _("The lowest among those shown: %(names)s, with %(amount)s.") % _name_equals(labels, one, last)
+    elif len(one.values) == 1:
         yield f"{top['names']}: {top['amount']}.".removeprefix(": ")
     elif first == last:
         yield _("All amounts are the same: %(amount)s.") % top
@@ -146,11 +149,13 @@ def _tell_leader(figures: Figures) -> Iterator[str]:
         values = {n: one.values[last] for n, one in enumerate(figures.series) if last in one.values}
         if len(values) > 1:
             yield _("At the end (%(period)s):") % {"period": figures.labels[last]}
-            yield from _tell_ranking(names, replace(figures.series[0], values=values), is_brief=True)
+            yield from _tell_ranking(
+                names, replace(figures.series[0], values=values), is_brief=True, is_cut=figures.is_cut
+            )
         return
     cells = [(f"{figures.labels[n]} ({one.name})", value) for one in figures.series for n, value in one.values.items()]
     every = replace(figures.series[0], values={n: value for n, (_name, value) in enumerate(cells)})
-    yield from _tell_ranking([name for name, _value in cells], every, is_brief=True)
+    yield from _tell_ranking([name for name, _value in cells], every, is_brief=True, is_cut=figures.is_cut)
     if len(cells) == len(names) * len(figures.labels):
         best, *others = sorted(figures.series, key=lambda one: -one.values[0])
         if all(value < best.values[n] for one in others for n, value in one.values.items()):
@@ -164,7 +169,7 @@ def tell_figures(figures: Figures, *, is_piled: bool = False) -> Iterator[str]:
         yield from _tell_course(labels, series[0])
     elif len(series) == 1:
         figures = replace(figures, labels=[f"{figures.axis} {one}" for one in labels]) if figures.period else figures
-        yield from _tell_ranking(figures.labels, series[0])
+        yield from _tell_ranking(figures.labels, series[0], is_cut=figures.is_cut)
         yield from _tell_sum(figures)
     else:
         yield from _tell_absent(figures) if figures.is_time and not figures.is_cut else ()
@@ -174,7 +179,7 @@ def tell_figures(figures: Figures, *, is_piled: bool = False) -> Iterator[str]:
             if figures.is_time and not is_piled:
                 yield _lead_in(one.name, _tell_change(labels, one))
             elif not figures.split:
-                yield f"{one.name}: {' '.join(_tell_ranking(labels, one, is_brief=True))}"
+                yield f"{one.name}: {' '.join(_tell_ranking(labels, one, is_brief=True, is_cut=figures.is_cut))}"
         if figures.split:
             yield from _tell_leader(figures)
     yield from _tell_gaps(figures)
@@ -205,4 +210,4 @@ def tell_scatter(figures: Figures) -> Iterator[str]:
         against = _("Where “%(one)s” is higher, “%(other)s” tends to be lower.")
         yield (along if tendency > 0 else against) % {"one": across.name, "other": up.name}
     for one in (across, up):
-        yield f"{one.name}: {' '.join(_tell_ranking(figures.labels, one, is_brief=True))}"
+        yield f"{one.name}: {' '.join(_tell_ranking(figures.labels, one, is_brief=True, is_cut=figures.is_cut))}"
