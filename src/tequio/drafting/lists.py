@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.drafting import policies, queries
 from tequio.drafting.models import Document
 from tequio.drafting.vocab import Genre, Phase
+from tequio.kit.figures import write_part
 from tequio.web.lists import API, DATA, FILES, PAGE, Address, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.templatetags.tequio import day
 from tequio.web.ways import Link, Way
@@ -38,11 +39,12 @@ def _read_detail(name: str) -> Any:
     return lambda document: queries.describe_document(document)[name]
 
 
-def _count_plain(jurisdiction: Any) -> list[tuple[int, Any]]:
+def _count_plain(jurisdiction: Any) -> list[tuple[Any, Any]]:
     counted = queries.count_plain_documents(jurisdiction)
+    plain = write_part(counted["plain"] if counted["measured"] else None, counted["measured"])
     figures = [
         (counted["public"], _("Public documents")),
-        (counted["plain"], _("In plain language: their newest text reads at the average grade or better")),
+        (plain, _("In plain language: their newest text reads at the average grade or better")),
         (counted["became"], _("Were hard in their first draft, and are plain now")),
     ]
     return figures if counted["became"] else figures[:2]
@@ -116,6 +118,7 @@ DRAFTS = PublicList(
         Column("approved_on", _("Day of the approval"), date | None),
         Column("text_url", _("The exact text (JSON), for verification"), Address),
         Column("sha256", _("SHA-256 of that JSON")),
+        Column("ease", _("Ease of reading on the INFLESZ scale; null for a text that is too short"), float | None),
     ),
     programs=ForPrograms("draft", "The whole text of a document at one time.", chain=lambda one: one.document.urn),
 )

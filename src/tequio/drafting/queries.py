@@ -82,7 +82,7 @@ def public_documents() -> QuerySet[Document]:
 
 
 def count_plain_documents(jurisdiction: Jurisdiction) -> dict[str, int]:
-    """Count the `public` documents of a place, the `plain` ones, and those that `became` so since their first draft.
+    """Count the `public` documents of a place, the `measured` and the `plain` ones, and those that `became` so.
 
     Plain is one whose newest draft reads at the average grade or better, by the figure that it was issued with (R162).
     """
@@ -92,7 +92,10 @@ def count_plain_documents(jurisdiction: Jurisdiction) -> dict[str, int]:
     )
     plain = Q(newest__gte=AVERAGE)
     return found.aggregate(
-        public=Count("pk"), plain=Count("pk", filter=plain), became=Count("pk", filter=plain & Q(first__lt=AVERAGE))
+        public=Count("pk"),
+        measured=Count("newest"),
+        plain=Count("pk", filter=plain),
+        became=Count("pk", filter=plain & Q(first__lt=AVERAGE)),
     )
 
 

@@ -53,6 +53,11 @@ def test_the_list_counts_documents_by_their_newest_issued_draft_in_one_query(dja
     worlds.written(world, AT, EASY)
 
     with django_assert_num_queries(1):
-        assert queries.count_plain_documents(world.jurisdiction) == {"public": 4, "plain": 2, "became": 1}
+        assert queries.count_plain_documents(world.jurisdiction) == {
+            "public": 4,
+            "measured": 3,
+            "plain": 2,
+            "became": 1,
+        }
     page = html.fromstring(Client().get(f"/{world.jurisdiction.slug}/documentos/").text)
-    assert page.xpath("//p[contains(@class, 'figure-value')]/text()") == ["4", "2", "1"]
+    assert page.xpath("//p[contains(@class, 'figure-value')]/text()") == ["4", "2 de 3", "1"]

@@ -175,7 +175,7 @@ def test_documents_are_found_by_author_place_and_phase(reviews, at):
 
 def test_plain_is_a_newest_draft_at_the_average_grade(reviews, at, client):
     second = worlds.reissue(reviews, reviews.guide, at, "Otro texto.")
-    for first, newest, counted in ((55, 54.9, [2, 0]), (55, 55, [2, 1]), (54.9, 55, [2, 1, 1])):
+    for first, newest, counted in ((55, 54.9, [2, "0 de 1"]), (55, 55, [2, "1 de 1"]), (54.9, 55, [2, "1 de 1", 1])):
         rewrite(reviews.draft, ease=first)
         rewrite(second, ease=newest)
         assert [figure for figure, _words in DOCUMENTS.figures(reviews.jurisdiction)] == counted

@@ -7,6 +7,7 @@ from tequio.drafting.margins.queries.comments import (
     Comment,
     Margins,
     Note,
+    count_shown,
     find_guests,
     guests,
     join_comments,

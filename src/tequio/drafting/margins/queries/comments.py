@@ -82,7 +82,15 @@ class Margins:
 
     @property
     def total(self) -> int:
-        return sum(note.is_shown for note in self.notes)
+        return count_shown(self.notes)
+
+    @property
+    def total_general(self) -> int:
+        return count_shown(self.general)
+
+    @property
+    def total_orphans(self) -> int:
+        return count_shown(self.orphans)
 
     @property
     def total_answered(self) -> int:
@@ -96,6 +104,11 @@ class Margins:
     def general(self) -> list[Note]:
         """Those about the whole document."""
         return [note for note in self.notes if not note.origin]
+
+
+def count_shown(notes: Sequence[Note]) -> int:
+    """Count comments as every page does: without those that were hidden or withdrawn."""
+    return sum(note.is_shown for note in notes)
 
 
 def find_guests(document: Document, invitation: str) -> str:

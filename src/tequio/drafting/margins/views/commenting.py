@@ -72,7 +72,7 @@ def comments(request: Request, public_id: str) -> HttpResponse:
         "drafting/margins/comments.html",
         margins,
         tabs[asked][1],
-        tabs=[(f"{words} ({len(notes):,})", urls[key]) for key, (words, notes) in tabs.items()],
+        tabs=[(f"{words} ({queries.count_shown(notes):,})", urls[key]) for key, (words, notes) in tabs.items()],
         tab=urls[asked],
     )
 
