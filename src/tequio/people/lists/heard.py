@@ -52,7 +52,7 @@ POPULATIONS = PublicList(
         Column("population", _("Permanent name"), Urn, lambda one: one.urn, where=FILES),
         Column("name", _("Who they are")),
         Column("total", _("People in all"), int, cell=lambda one: f"{one.total:,}"),
-        Column("counts", _("How they divide"), cell=_list_parts, where=PAGE),
+        Column("counts", _("Some of their parts, which need not add up to the total"), cell=_list_parts, where=PAGE),
         Column("counts", _("Each part on a line: trait, code, people"), value=_write_parts, where=FILES),
         Column("counts", _("People by trait and code"), dict[str, dict[str, int]], where=API),
         Column("source", _("Source")),

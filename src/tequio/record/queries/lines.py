@@ -17,6 +17,7 @@ from tequio.kit.articles import fill_sentence
 from tequio.kit.cache import cached_in_pages
 from tequio.kit.days import write_day
 from tequio.kit.event import BY_NAME
+from tequio.kit.figures import write_amount
 from tequio.kit.ids import made_at
 from tequio.kit.route import address_of
 from tequio.record.leaf import Stated
@@ -187,4 +188,6 @@ def _value_in_words(event: Any, key: str, value: Any, known: Mapping[str, Resolv
     if isinstance(value, str) and _DAY.fullmatch(value):
         with suppress(ValueError):  # the 31st of February, in altered bytes
             return write_day(date.fromisoformat(value))
+    if isinstance(value, int) and value > date.max.year:  # what is smaller may be a year
+        return write_amount(value)
     return "" if value is None else value
