@@ -33,6 +33,7 @@ OF_EACH = 2  # pages of one type in one place
 def check_site(url: str, database: str, apps: Sequence[str] = ()) -> Iterator[tuple[Page, Finding]]:
     """Follow the links of a site, and yield each line that has a figure."""
     with requests.Session() as web:
+        web.headers["User-Agent"] = "figures-bot"  # or its own reading would move the counts of use
 
         def get(address: str) -> requests.Response:
             while (

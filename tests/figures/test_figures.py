@@ -50,7 +50,9 @@ def test_every_figure_follows_from_the_open_data(standing, written, monkeypatch,
     monkeypatch.setattr(root.throttle, "most", 1_000_000)
     caplog.set_level("ERROR", "django.request")  # not every page has a CSV
     data = OpenData(download, localdate(AT))
-    pages = [one for one in open_pages(standing, ["anonymous"], app) if one.is_public]
+    pages = [one for one in open_pages(standing, ["anonymous"], app.replace("directories", "people")) if one.is_public]
+    if app == "directories":  # the pages of institutions tell what `tracking` knows
+        pages = [one for one in pages if not one.name.startswith("people:institution")]
 
     found = [(one, line) for one in pages for line in check_page(name_page(one.path), one.text, data, written)]
 

@@ -1,0 +1,1 @@
+"""Copies of links. Their pages count only rows, as every list does."""
