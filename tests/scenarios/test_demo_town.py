@@ -125,6 +125,8 @@ def test_its_plan_is_running_and_each_role_can_follow_its_tour(sunday: datetime)
         for link in tour.xpath(".//ol//a/@href"):
             read_page(link, client)
     assert read_page("/").xpath("//main//a/@href")[:2] == ["/ejemplo/", TOUR]
+    late = read_page("/").xpath("//svg//a[@class='some-late' or @class='most-late']")
+    assert [one.xpath("string(text)") for one in late] == ["Otros"], "no real state is late for it, nor the country"
     assert "todo lo que pasa en él son inventados" in read_band("/ejemplo/")
     assert "lo que dicen los documentos" in read_band("/nl/")
 
