@@ -88,9 +88,9 @@ class StepCount:
     def others(self) -> str:
         """Those that are not verified, as a sentence; nothing where there is no more to say."""
         found = [(words, self.parts[name]) for name, words in OTHERS.items() if self.parts[name]]
-        said = list_words([words % {"count": count, "n": write_amount(count)} for words, count in found], _("and"))
-        if not said or self.is_unknown:
+        if not found or self.is_unknown:
             return ""
+        said = list_words([words % {"count": count, "n": write_amount(count)} for words, count in found], _("and"))
         return (_("The rest: %(parts)s.") if self.parts[VERIFIED] else _("Of them: %(parts)s.")) % {"parts": said}
 
     @property
