@@ -196,7 +196,9 @@ def read_compared(declared: Declaration) -> Iterator[Any]:
     for name in declared.lists:
         items, text = read_list(name), COMPARED[name].text
         yield [{field: one.get(field) for field in find_held(name).fields} for one in items]
-        for item in items if text else ():
+        if text is None:
+            continue
+        for item in items:
             given = {field: value.rstrip("/") for field, value in item.items() if isinstance(value, str)}
             yield Client(raise_request_exception=False).get(text.at.format_map(given)).content
 

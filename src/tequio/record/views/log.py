@@ -89,7 +89,7 @@ def place(request: HttpRequest) -> HttpResponse:
 @require_safe
 def proven(request: HttpRequest) -> HttpResponse:
     """Explain what the record proves, and what no record can."""
-    told = {"entries": _group_declarations(), "gaps": GAPS, "facts": list_facts()}
+    told: dict[str, Any] = {"entries": _group_declarations(), "gaps": GAPS, "facts": list_facts()}
     return page(request, "record/proven.html", log=queries.present_log(), **told)
 
 
