@@ -159,3 +159,14 @@ def test_requirements_are_unknown_where_all_plans_are_past(world: SimpleNamespac
     assert "Este sitio solo tiene información hasta el 15 de noviembre de 2024." in page
     close(world, None)
     assert ("unmet", True) in read_lights()
+
+
+def test_no_later_year_says_that_a_past_plan_is_owed(world: SimpleNamespace, client: Client) -> None:
+    close(world)
+
+    with clock.frozen(LATER):
+        years = client.get(f"/nl/anuario/{LATER.year}/").content.decode()
+        rows = client.get(f"/nl/anuario/{LATER.year}.csv").content.decode()
+
+    assert "de años anteriores" not in years.lower()
+    assert "earlier-commitment" not in rows

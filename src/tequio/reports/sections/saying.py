@@ -6,17 +6,19 @@ from collections import Counter
 from collections.abc import Iterator, Sequence
 from datetime import date
 from html import escape
+from typing import Any
 
 from django.conf import settings
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from tequio.gatherings.models import Gathering
+from tequio.kit.figures import write_percent
 from tequio.kit.month import Precision, last_day
 from tequio.kit.part import list_off
 from tequio.paper.writing import Picture
 from tequio.plans.models import Commitment, Milestone
-from tequio.reports.sections.telling import Scope
+from tequio.reports.sections.telling import Figure, Scope
 from tequio.tracking.queries import LeafRow
 from tequio.web.loom import GLYPHS, WIDEST, Row, Thread
 from tequio.web.templatetags.tequio import day, status_word
@@ -128,3 +130,15 @@ def _draw_square(thread: Thread, x: float, y: float) -> str:
     glyph = f'<g transform="translate(3 3) scale(.75)" {paint}>{GLYPHS[thread.face]}</g>' if ink else ""
     late = f'<rect y="19" width="18" height="3" fill="{_LATE}"/>' if thread.is_late else ""
     return f'<g transform="translate({x} {y})"><rect width="18" height="18" rx="2" fill="{fill}"/>{glyph}{late}</g>'
+
+
+def weigh_progress(measured: Any, key: str = "", *, is_shown: bool = True) -> list[Figure]:
+    """Return weighted progress, of which the verified is a part. Where nobody reported, it is not known."""
+    shares = (
+        ("verified", _("Weighted progress, verified"), measured.verified),
+        ("reported", _("Weighted progress, reported (includes the verified)"), measured.reported),
+    )
+    is_known = measured.unknown < 1
+    return [
+        Figure(key + name, words, write_percent(one if is_known else None), is_shown) for name, words, one in shares
+    ]

@@ -150,18 +150,19 @@ def test_its_answer_tells_its_own_commitments_from_those_of_earlier_years() -> N
         (
             "ll",
             "lt",
-            "Counting 1 more from earlier years, 3 ended the year overdue.",
-            "Counting 1 more from earlier years, 3 are overdue.",
+            "2 ended the year overdue. Counting 1 more from earlier years, overdue or unreported: 3.",
+            "Each of the 2 is overdue. Counting 1 more from earlier years, overdue or unreported: 3.",
         ),
         (
             "t",
             "l",
-            "1 commitment from earlier years ended the year overdue.",
-            "1 commitment from earlier years is overdue.",
+            "From earlier years, overdue or unreported: 1.",
+            "It is not overdue. From earlier years, overdue or unreported: 1.",
         ),
     ):
         assert pick(promises(own, older), "lateness running_lateness") == (ended, running)
-    mixed, rest = promises("kclut", "ut"), "2 more are past their date with no report (1 from earlier years)."
+    mixed, rest = promises("kclut", "ut"), "In 1 more, a milestone is past its date with no report. "
+    rest += "Counting 1 more from earlier years, overdue or unreported: 3."
     assert pick(mixed, "lateness running_lateness") == (
         f"1 ended the year overdue. {rest}",
         f"1 is now overdue. {rest}",

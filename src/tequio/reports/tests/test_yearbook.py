@@ -27,6 +27,8 @@ from tequio.tracking.tests import worlds as following
 
 pytestmark = pytest.mark.django_db
 
+EARLIER = "From earlier years, overdue or unreported: 1."
+WITH_EARLIER = "Counting 1 more from earlier years, overdue or unreported: 2."
 TODAY = datetime(2026, 3, 10, 18, tzinfo=UTC)
 
 
@@ -80,9 +82,7 @@ def test_a_year_does_not_change_with_what_happened_after_it(world: SimpleNamespa
     assert past.judge_at(on(2024, 12, 31))[world.lab.pk].parts[2].end.last == date(2024, 5, 31)
     page = read("/nl/anuario/2023/")
     assert [say(page, f"//*[@{where}]") for where in ("id='meses'", "class='split yearly'")] == before
-    assert "completed. 1 ended the year overdue. 1 more is past its date with no report (1 from earlier years)." in say(
-        page
-    )
+    assert f"completed. 1 ended the year overdue. {WITH_EARLIER}" in say(page)
     assert "Today: Completed late" in say(page, "//*[@id='atrasado']")
     assert "Its one commitment was completed." in say(read("/nl/anuario/2025/"))
     assert world.lab.title not in say(read("/nl/anuario/2026/"))
@@ -92,11 +92,11 @@ def test_a_year_does_not_change_with_what_happened_after_it(world: SimpleNamespa
 def test_what_was_due_on_the_last_day_and_not_done_ended_the_year_late(world: SimpleNamespace) -> None:
     Milestone.objects.filter(commitment=world.lab).update(end=date(2023, 12, 1))
 
-    assert "2 are past their date with no report (1 from earlier years)." in say(read("/nl/anuario/2023/"))
+    assert f"past its date with no report. {WITH_EARLIER}" in say(read("/nl/anuario/2023/"))
     with clock.frozen(on(2023, 12, 31)):
         running = say(read("/nl/anuario/2023/"))
     assert "The year is not over. This is how it stands on 31 December 2023." in running
-    assert "is not completed. 1 is past its date with no report (1 from earlier years)." in running  # the sheet alone
+    assert f"It is not overdue. {EARLIER}" in running  # the sheet alone
 
 
 @pytest.mark.slow
@@ -119,12 +119,9 @@ def test_an_end_that_was_told_later_was_not_late_and_not_yet_proven(world: Simpl
 
     told = say(read("/nl/anuario/2024/"))
 
-    assert (
-        "not been completed. 1 is past its date with no report (1 from earlier years). 1 is said to have been done"
-        in told
-    )
+    assert f"not been completed. {EARLIER} 1 is said to have been done" in told
     assert "1 commitment overdue or unreported In all of 2023: 2" in told  # the sheet
-    assert "2 are past their date with no report (1 from earlier years)." in say(read("/nl/anuario/2023/"))
+    assert f"past its date with no report. {WITH_EARLIER}" in say(read("/nl/anuario/2023/"))
 
 
 @pytest.mark.slow
@@ -252,10 +249,10 @@ def test_a_gathering_that_is_known_only_by_its_year_stands_in_no_month(world: Si
 @pytest.mark.parametrize(
     ("today", "year", "said", "count"),
     [
-        (TODAY, 2023, "Counting 1 more from earlier years, 2 ended the year overdue.", 2),
-        (TODAY, 2025, "2 commitments from earlier years ended the year overdue.", 2),
-        (TODAY, 2026, "2 commitments from earlier years are overdue.", 2),
-        (on(2023, 12, 5), 2023, "Counting 1 more from earlier years, 2 are overdue.", 2),
+        (TODAY, 2023, f"1 ended the year overdue. {WITH_EARLIER}", 2),
+        (TODAY, 2025, EARLIER.replace("1", "2"), 2),
+        (TODAY, 2026, EARLIER.replace("1", "2"), 2),
+        (on(2023, 12, 5), 2023, f"It is overdue. {WITH_EARLIER}", 2),
         (TODAY, 2021, "1 ended the year overdue.", 1),
     ],
 )

@@ -2,6 +2,10 @@
 
 from __future__ import annotations
 
+from tequio.kit.dictionary import dictionaries
+from tequio.reports.yearbook import exports
+
 
 def fill() -> None:
     """Speak in the slots below."""
+    dictionaries.add(lambda: exports.FIELDS)

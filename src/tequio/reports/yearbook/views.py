@@ -7,7 +7,9 @@ from django.views.decorators.http import require_safe
 
 from tequio.kit import clock
 from tequio.people.queries import Request
-from tequio.reports.yearbook import queries
+from tequio.reports.yearbook import exports, queries
+from tequio.reports.yearbook.queries.story import Story
+from tequio.web.downloads import hand_over
 from tequio.web.page import page
 
 
@@ -20,7 +22,18 @@ def years(request: Request) -> HttpResponse:
 @require_safe
 def year(request: Request, number: str) -> HttpResponse:
     """Tell one year."""
+    story = _find_story(request, number)
+    return page(request, "reports/yearbook/year.html", story=story, promises=story.promises, held=story.happenings)
+
+
+@require_safe
+def download_year(request: Request, number: str) -> HttpResponse:
+    """Hand over all that a year's figures count."""
+    return hand_over("csv", f"anuario-{number}", exports.FIELDS, exports.list_rows(_find_story(request, number)))
+
+
+def _find_story(request: Request, number: str) -> Story:
     story = queries.tell_year(request.jurisdiction, int(number), at=clock.now())
     if story is None:
         raise Http404
-    return page(request, "reports/yearbook/year.html", story=story, promises=story.promises, held=story.happenings)
+    return story

@@ -18,6 +18,7 @@ from tequio.reports.sections.saying import (
     name_milestone,
     say_first_end,
     say_standing,
+    weigh_progress,
     write_address,
 )
 from tequio.reports.sections.telling import Figure, Gap, Told
@@ -26,7 +27,7 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.queries import LeafRow
 from tequio.tracking.queries.past import Past, add_answerers, measure_together
 from tequio.web.loom import Row
-from tequio.web.templatetags.tequio import day, percent
+from tequio.web.templatetags.tequio import day
 
 
 def count_progress(recalled: Sequence[Past], key: str = "", *, is_shown: bool = True) -> list[Figure]:
@@ -34,8 +35,7 @@ def count_progress(recalled: Sequence[Past], key: str = "", *, is_shown: bool = 
     measured, late = measure_together(recalled), sum(one.verdict.late for one in recalled)
     unreported = sum(one.verdict.unreported for one in recalled)
     return [
-        Figure(f"{key}verified", _("Verified progress"), percent(measured.verified), is_shown),
-        Figure(f"{key}reported", _("Reported progress"), percent(measured.reported), is_shown),
+        *weigh_progress(measured, key, is_shown=is_shown),
         count_figure(f"{key}late", _("Overdue milestones"), late - unreported, is_shown=is_shown),
         count_figure(
             f"{key}unreported", _("Past their date, no report"), unreported, is_shown=is_shown and unreported > 0

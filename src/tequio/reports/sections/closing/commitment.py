@@ -17,13 +17,13 @@ from tequio.reports.sections.saying import (
     name_commitment,
     name_milestone,
     uses_part,
+    weigh_progress,
     write_address,
 )
 from tequio.reports.sections.telling import Figure, Gap, Scope, Told
 from tequio.tracking import queries as tracking
 from tequio.tracking.evaluations.queries import published_evaluations
 from tequio.tracking.links.queries import links_of, links_url
-from tequio.web.templatetags.tequio import percent
 
 
 @of_commitment
@@ -66,8 +66,7 @@ def tell_outcome(scope: Scope, commitment: Commitment) -> Iterator[Told]:
         return
     yield Figure("milestones", _("Milestones"), str(len(rows)))
     yield Figure("kept", _("Of them, verified"), str(verdict.kept))
-    yield Figure("reported", _("Reported progress"), percent(tracks.progress.reported_percent))
-    yield Figure("verified", _("Verified progress"), percent(tracks.progress.verified_percent))
+    yield from weigh_progress(tracks.progress)
     yield Figure("late", _("Overdue"), str(verdict.late - verdict.unreported), is_shown=False)
     yield Figure("unreported", _("Past their date, no report"), str(verdict.unreported), is_shown=False)
     yield from draw_loom(tracking.loom(rows))

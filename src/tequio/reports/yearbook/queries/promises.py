@@ -107,6 +107,8 @@ class Promises:
         count, kept = self.score.count, self.score.kept
         if not count:
             return _("No commitment was scheduled for this year.")
+        if self.score.unknown == count:
+            return self.score.headline
         if kept == count:
             said = ngettext("Its one commitment was completed.", "Its %(all)s commitments were completed.", count)
         elif kept:
@@ -123,52 +125,27 @@ class Promises:
 
     @property
     def lateness(self) -> str:
-        """How many were late, how many of them came from earlier years, and how many had no report."""
-        return self._append_unreported(self._format_ended_late())
-
-    def _count_reported_late(self) -> tuple[int, int]:
-        return self.score.late - self.score.unreported, sum(one.then.reported_delay > 0 for one in self.older)
-
-    def _append_unreported(self, late: str) -> str:
-        older = sum(one.then.is_late_unreported for one in self.older)
-        said = tracking.format_unreported(self.score.unreported + older, is_more=bool(late))
-        if older:
-            said += " " + _("(%(n)s from earlier years)") % {"n": f"{older:,}"}
-        return f"{late} {said}.".strip() if said else late
-
-    def _format_ended_late(self) -> str:
-        own, older = self._count_reported_late()
-        if own and older:
-            said = _("Counting %(n)s more from earlier years, %(all)s ended the year overdue.")
-        elif older:
-            said = ngettext(
-                "%(n)s commitment from earlier years ended the year overdue.",
-                "%(n)s commitments from earlier years ended the year overdue.",
-                older,
-            )
-        elif own:
-            said = ngettext("%(n)s ended the year overdue.", "%(n)s ended the year overdue.", own)
-        else:
-            return "" if self.late or self.score.kept == self.score.count else _("Nothing was overdue.")
-        return said % {"n": f"{older or own:,}", "all": f"{own + older:,}"}
+        """How many of the year ended it late, in how many a step had no report, and then those of earlier years."""
+        score, late = self.score, self.score.late - self.score.unreported
+        if not (self.late or score.unknown or score.kept == score.count):
+            return _("Nothing was overdue.")
+        own = ngettext("%(n)s ended the year overdue.", "%(n)s ended the year overdue.", late) % {"n": f"{late:,}"}
+        unreported = tracking.format_unreported_commitments(score.unreported, is_more=late > 0)
+        return self._add_earlier(f"{own if late else ''} {unreported}{'.' if unreported else ''}")
 
     @property
     def running_lateness(self) -> str:
         """The same of a year that is not over."""
-        own, older = self._count_reported_late()
-        if len(self.late) == self.score.late:
-            return self.score.lateness if self.lines else ""
-        if not older:
-            said = ngettext("%(n)s is now overdue.", "%(n)s are now overdue.", own) if own else ""
-        elif own:
-            said = _("Counting %(n)s more from earlier years, %(all)s are overdue.")
+        return self._add_earlier(self.score.lateness if self.lines else "")
+
+    def _add_earlier(self, own: str) -> str:
+        older = len(self.late) - self.score.late
+        if self.score.late:
+            said = _("Counting %(n)s more from earlier years, overdue or unreported: %(all)s.")
         else:
-            said = ngettext(
-                "%(n)s commitment from earlier years is overdue.",
-                "%(n)s commitments from earlier years are overdue.",
-                older,
-            )
-        return self._append_unreported(said % {"n": f"{older or own:,}", "all": f"{own + older:,}"})
+            said = _("From earlier years, overdue or unreported: %(n)s.")
+        earlier = said % {"n": f"{older:,}", "all": f"{len(self.late):,}"} if older else ""
+        return f"{own.strip()} {earlier}".strip()
 
     @property
     def waiting(self) -> str:
@@ -200,7 +177,7 @@ def judge_year(past: History, year: int, today: date) -> Promises:
             continue
         if begins_on.year == year or _find_last_day(then).year >= year or then.parts != before[key].parts:
             lines.append(Line(then, past.today[key]))
-        elif not then.is_kept:
+        elif not then.is_kept and not then.until:  # of a past plan, nothing is known to be owed
             older.append(Line(then, past.today[key]))
     missed = {key: _list_missed_days(past.milestones[key], moves) for key, moves in past.moves.items()}
     return Promises(year, until, lines, older, missed)
