@@ -105,8 +105,9 @@ def _sum_turnouts(place: Jurisdiction) -> Sequence[tuple[Any, Any]]:
     rows = _find_turnouts(place)
     figures: list[tuple[Any, Any]] = [
         (write_part(sum(one.call.is_concluded for one in rows), len(rows)), _("Consultations with results")),
-        (write_amount(add_people(rows)), _("Answers to all of them")),
     ]
+    if any(one.call.questionnaire_id for one in rows):
+        figures.append((write_amount(add_people(rows)), _("Answers to all of them")))
     if (share := bound_rate(rows)) and share.if_narrow:
         figures.append((percent(share), _("Response rate, where it is known")))
     return figures

@@ -5,7 +5,6 @@ from __future__ import annotations
 from datetime import date
 from typing import Any
 
-from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.vocab import State
@@ -13,6 +12,7 @@ from tequio.diagnostics import policies, queries, vocab
 from tequio.diagnostics.models import Brief, Diagnosis, Recommendation
 from tequio.diagnostics.queries.briefs import all_briefs
 from tequio.diagnostics.vocab import DiagnosisState, Uptake
+from tequio.kit.figures import write_part
 from tequio.web.lists import API, DATA, FILES, PAGE, Badge, Column, Filter, ForPrograms, Order, PublicList, Urn
 from tequio.web.ways import Link, Way
 
@@ -26,7 +26,7 @@ def _tell_part(name: str, heading: Any, kind: Any = _Rows) -> Column:
 
 def _say_progress(diagnosis: Diagnosis) -> str:
     progress = queries.count_progress(diagnosis)
-    return gettext("%(some)s of %(all)s") % {"some": progress.answered, "all": progress.asked}
+    return write_part(progress.answered, progress.asked) if progress.asked else "–"
 
 
 def _name_addressee(one: Recommendation) -> list[Any]:
@@ -74,6 +74,7 @@ DIAGNOSES = PublicList(
         _tell_part("notes", _("Each source, finding and good practice: kind, title, text, url")),
         _tell_part("recommendations", _("Each recommendation: topic, text, order, institution, state")),
         _tell_part("figures", _("Each table: role, title, answered, and rows of label, count, of, rank")),
+        Column("on_paper", _("Came on paper"), int, lambda one: queries.count_progress(one).on_paper, where=API),
     ),
     url=lambda one: one.get_absolute_url(),
     searched=("title", "scope"),

@@ -11,12 +11,14 @@ from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 from ninja import Field, Schema
 
+from tequio.kit.bounds import Bounds
 from tequio.kit.figures import write_amount
 from tequio.questionnaires import policies, queries
 from tequio.questionnaires.models import Questionnaire, Version
 from tequio.questionnaires.vocab import Audience, State
 from tequio.web.api import code_schema
 from tequio.web.lists import API, DATA, FILES, PAGE, Address, Column, ForPrograms, Order, PublicList, Urn
+from tequio.web.ranges import list_bound_columns
 from tequio.web.ways import Way
 
 
@@ -47,8 +49,12 @@ def _tell_received(one: Any) -> int | None:
     return None if one.audience == Audience.ANYBODY and 0 < one.received < one.ruled_least else int(one.received)
 
 
+def _bound_received(one: Any) -> Bounds:
+    return queries.bound_received(one, one.received, one.ruled_least)
+
+
 def _say_received(one: Any) -> str:
-    return write_amount(queries.bound_received(one, one.received, one.ruled_least))
+    return write_amount(_bound_received(one))
 
 
 def _describe_versions(one: Questionnaire) -> list[VersionOut]:
@@ -85,6 +91,7 @@ QUESTIONNAIRES = PublicList(
             "versions", _("Its published versions, the newest first"), list[VersionOut], _describe_versions, where=API
         ),
         Column("url", _("Page"), Address, Questionnaire.get_absolute_url, where=FILES),
+        *list_bound_columns("received", _("Answers"), _bound_received),
     ),
     url=Questionnaire.get_absolute_url,
     searched=("title",),

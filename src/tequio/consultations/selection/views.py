@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from datetime import date
-from fractions import Fraction
 from functools import partial
 
 from django.contrib import messages
@@ -24,7 +23,6 @@ from tequio.contributions import queries as contributions
 from tequio.kit.clock import now
 from tequio.kit.part import leads_on
 from tequio.kit.policy import require
-from tequio.kit.share import whole_percent
 from tequio.people.queries import Officer, Request
 from tequio.record import queries as record
 from tequio.web.downloads import answer_file
@@ -47,7 +45,8 @@ def show_committee(request: Request, public_id: str) -> HttpResponse:
         committee=committee,
         consultation=call,
         seats=committee.seats.select_related("institution"),
-        criteria=[one | {"share": whole_percent(Fraction(one["weight"], total))} for one in committee.criteria],
+        criteria=committee.criteria,
+        weights=total,
         best=BEST_MARK,
         ruled_on=date.fromisoformat(ruling["on"]) if ruling else None,
         ranking=queries.name_ranking(committee, ruling["ranking"]) if ruling else (),

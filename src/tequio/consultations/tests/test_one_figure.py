@@ -7,7 +7,7 @@ import re
 import pytest
 from lxml import html
 
-from tequio.consultations import queries
+from tequio.consultations import lists, queries
 from tequio.consultations.tests import worlds
 from tequio.consultations.tests.test_calls import read_rows
 from tequio.people.tests.rows import put
@@ -56,3 +56,26 @@ def test_published_mentions_keep_their_step_when_the_place_lowers_its_own(here, 
     results = queries.write_results(worlds.asking(here, at)) | {"needs": [{"mentions": 20, "mechanism": "stated"}]}
 
     assert [(one.low, one.high) for _need, one in queries.bound_mentions(results, 5)] == [(11, 29)]
+
+
+def test_programs_read_who_was_heard_as_the_page_tells_it(world, at, client):
+    call = worlds.asking(world, at)
+    survey = put(call.questionnaire, asks_profile=True, shows_results=True)
+    address = f"/api/v1/consultations/{call.public_id}/heard"
+    crowd(survey.versions.get(), at, [{}] * 3, sex="men")
+    assert client.get(address).json() == {"crowds": []}
+    crowd(survey.versions.get(), at, [{}] * 19, sex="women")
+
+    (told,) = client.get(address).json()["crowds"]
+
+    assert (told["counted"], told["people_low"], told["people_high"]) == (15, 15, 24)
+    counts = {one["code"]: one["count"] for one in told["sides"][0]["shares"]}
+    assert counts in [{"women": one, "men": None, "other": None} for one in (10, 15)]
+    assert client.get(f"/api/v1/questionnaires/{survey.public_id}/heard").json()["crowds"] == [told]
+    assert "Personas que participaron: 15 a 24." in client.get(call.get_absolute_url()).text
+
+
+def test_a_place_whose_calls_ask_nothing_has_no_zero_of_answers(here, at):
+    worlds.published(here, at)
+
+    assert [figure for figure, _words in lists.TURNOUT.figures(here.jurisdiction)] == ["0 de 1"]

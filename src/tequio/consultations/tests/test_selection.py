@@ -49,7 +49,7 @@ def test_a_committee_begins_with_the_eleven_criteria_and_takes_more(world: Any, 
 
     assert [one["weight"] for one in queries.committees().get().criteria] == [1] * 11 + [9]
     assert "Impacto social" in shown
-    assert "×9 (45&nbsp;%)" in shown
+    assert "Peso: 9 de 20" in shown
 
 
 def test_criteria_are_read_as_they_were_written() -> None:

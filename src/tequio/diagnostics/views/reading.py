@@ -131,7 +131,7 @@ def _draw_chart(table: Figure) -> Figure:
     bars = [
         replace(make_bars([(one["label"], one["count"])], one["of"])[0], note=_say_place(one, table)) for one in rows
     ]
-    return table | {"rows": rows, "bars": bars}
+    return table | {"rows": rows, "bars": bars, "overlaps": sum(one["count"] for one in rows) > table["answered"]}
 
 
 def _say_place(row: Figure, table: Figure) -> str:

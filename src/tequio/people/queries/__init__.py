@@ -26,6 +26,7 @@ from tequio.people.queries.heard import (
     add_heard,
     balance_of,
     count_heard,
+    describe_heard,
     label_codes,
     profile_fields,
     read_profile,

@@ -76,6 +76,11 @@ class Side:
         return [one.label for one in self.shares if one.count is None and (one.expected or 0) < _MANY]
 
     @property
+    def withheld_people(self) -> Bounds | None:
+        """How many each of those can be, where that is known."""
+        return next((one.people for one in self.shares if one.count is None), None)
+
+    @property
     def absent(self) -> list[str]:
         """The names of the rest that nobody said."""
         return [one.label for one in self.shares if one.count == 0 and (one.expected or 0) < _MANY]
@@ -95,6 +100,34 @@ class Balance:
     @property
     def has_rounded(self) -> bool:
         return any(one.is_rounded for one in self.sides)
+
+
+def describe_heard(balances: Mapping[str, Balance | None]) -> dict[str, Any]:
+    """Return for programs what pages tell of some crowds, given by who they are (`web/api/heard.py`)."""
+    crowds = [
+        {
+            "source": source,
+            "counted": one.total,
+            "people_low": one.crowd.low if one.crowd else one.total,
+            "people_high": one.crowd.high if one.crowd else one.total,
+            "population": one.population.urn if one.population else None,
+            "sides": [_describe_side(side, one.least) for side in one.sides],
+        }
+        for source, one in balances.items()
+        if one and one.sides
+    ]
+    return {"crowds": crowds}
+
+
+def _describe_side(side: Side, least: int) -> dict[str, Any]:
+    return {
+        "trait": side.trait,
+        "rounded_to": least if side.is_rounded else 1,
+        "may_overlap": bool(side.asked) or side.trait == Trait.GROUPS,
+        "asked": side.asked or None,
+        "unsaid": side.unsaid,
+        "shares": side.shares,
+    }
 
 
 def profile_fields(place: Jurisdiction) -> dict[str, forms.Field]:

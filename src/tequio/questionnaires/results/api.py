@@ -9,10 +9,12 @@ from django.http import Http404, HttpRequest
 from django.shortcuts import get_object_or_404
 from ninja import Field, P, PathEx, Router, Schema
 
+from tequio.people.queries import describe_heard
 from tequio.questionnaires.models import Questionnaire
 from tequio.questionnaires.results import exports, queries
 from tequio.questionnaires.vocab import Kind
 from tequio.web.api import ID, code_schema
+from tequio.web.api.heard import HeardOut
 
 router = Router(tags=["questionnaires"])
 
@@ -80,6 +82,15 @@ def results(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
         "rounded_to": 1 if told.is_exact else told.least,
         "tables": [_describe_table(one) for one in told.tables],
     }
+
+
+@router.get("/questionnaires/{id}/heard", response=HeardOut, summary="Who answered it", url_name="questionnaire-heard")
+def tell_heard(request: HttpRequest, id: PathEx[str, P(pattern=ID)]) -> Any:
+    """Give who answered a questionnaire whose results are public."""
+    asked = get_object_or_404(Questionnaire.objects.select_related("jurisdiction"), public_id=id)
+    if (told := queries.results_of(asked, None)) is None:
+        raise Http404
+    return describe_heard({"answers": told.balance})
 
 
 def _describe_table(table: queries.Table) -> dict[str, Any]:

@@ -40,7 +40,9 @@ from tequio.web.ways import Way
 
 def _matrix_rows() -> QuerySet[Workshop]:
     return (
-        with_places(all_workshops(), "gathering__").select_related("report").prefetch_related("gathering__attendance")
+        with_places(all_workshops(), "gathering__")
+        .select_related("report", "survey__questionnaire")
+        .prefetch_related("gathering__attendance")
     )
 
 
@@ -57,6 +59,10 @@ def _of_gathering(name: str, heading: Any, kind: Any = str, **more: Any) -> Colu
 
 def _read_report(name: str) -> Read:
     return lambda one: getattr(getattr(one, "report", None), name, None)
+
+
+def _name_survey(one: Any) -> str | None:
+    return one.survey.questionnaire.urn if hasattr(one, "survey") else None
 
 
 def _read_count(sex: str = "") -> Read:
@@ -133,6 +139,7 @@ WORKSHOPS = PublicList(
             where=API,
         ),
         Column("url", _("Page"), Address, Workshop.get_absolute_url, where=FILES),
+        Column("survey", _("Its questionnaire (urn)"), str | None, _name_survey, where=API),
     ),
     url=Workshop.get_absolute_url,
     searched=("gathering__title", "gathering__on", "audience", "facilitator", "university", "gathering__parties"),
