@@ -301,9 +301,8 @@ def progress_blocks(commitment: Commitment, at: datetime) -> list[Block]:
         return []
     late = [row for row in rows.leaves_of(commitment, at=at) if row.is_late]
     verdict = queries.verdicts_of([commitment], at=at)[commitment.pk]
-    told = " ".join(
-        filter(None, [verdict.summary, verdict.is_disputed and _("Somebody disagrees."), verdict.who_answers])
-    )
+    doubt = _("Somebody disagrees.") if verdict.is_disputed else ""
+    told = " ".join(filter(None, [verdict.summary, doubt, verdict.who_answers]))
     blocks: list[Block] = [Heading(_("How it is going")), Paragraph(told)]
     blocks += [Paragraph(str(verdict.step_count))] if verdict.steps else []
     for heading, is_unreported in ((f"{LATE_UNREPORTED}:", True), (_("Overdue:"), False)):
