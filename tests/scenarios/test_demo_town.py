@@ -20,7 +20,9 @@ from tequio.kit import clock
 from tequio.people.models import Jurisdiction, User
 from tequio.plans.models import Commitment, Milestone, PublicReview
 from tequio.portal.models import CommitmentTally
-from tequio.tracking.models import Assessment, Evidence, FilledFormat, ObservationWindow, Period
+from tequio.portal.vocab import DEMO_TOWN
+from tequio.tracking.formats.models import FilledFormat, ObservationWindow
+from tequio.tracking.models import Assessment, Evidence, Period
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 TOUR = "/inicio/recorrido/"
@@ -35,7 +37,7 @@ def _as_demo(settings: Any) -> None:
 
 @pytest.fixture
 def only_town(monkeypatch: pytest.MonkeyPatch) -> None:
-    stories = [one for one in demo.read_stories() if one["jurisdiction"] == demo.TOWN]
+    stories = [one for one in demo.read_stories() if one["jurisdiction"] == DEMO_TOWN]
     monkeypatch.setattr(demo, "read_stories", lambda: stories)
 
 
@@ -84,7 +86,7 @@ def check_promises(today: date) -> None:
 
 def check_participation(today: date) -> None:
     waiting = Contribution.objects.filter(answered_at=None, state="shown", kind="question")
-    assert sorted(one.due_on < today for one in waiting) == [False, True]
+    assert (waiting.filter(due_on__lt=today).count(), waiting.filter(due_on__gte=today).count()) == (1, 1)
     assert Contribution.objects.filter(kind="dispute").exclude(answered_at=None).count() == 1
     assert Contribution.objects.filter(state="hidden").count() == 1
     assert not Contribution.objects.exclude(email="").exists()
@@ -98,7 +100,7 @@ def check_participation(today: date) -> None:
     days = sorted(one.starts_at.date() for one in Session.objects.all())
     assert days[-2] < today < days[-1]
     assert Act.objects.count() == 2
-    rest = Jurisdiction.objects.get(slug=demo.TOWN).holidays
+    rest = Jurisdiction.objects.get(slug=DEMO_TOWN).holidays
     assert f"{today.year}-09-16" in rest
     assert all(one.weekday() < 5 and str(one) not in rest for one in [*days, forum.on])
 
@@ -159,7 +161,7 @@ def test_an_older_demo_has_no_tour_and_says_that_it_invents(monkeypatch: pytest.
     with monkeypatch.context() as older:
         older.setattr(demo, "read_stories", lambda: stories)
         demo.load_plans(say_nothing)
-    stories += [one for one in demo.read_stories() if one["jurisdiction"] == demo.TOWN]
+    stories += [one for one in demo.read_stories() if one["jurisdiction"] == DEMO_TOWN]
     monkeypatch.setattr(demo, "read_stories", lambda: stories)
 
     demo.load_demo(say_nothing)
