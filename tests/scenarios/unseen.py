@@ -141,7 +141,7 @@ UNHELD = {
     "datasets": {"csv_url is_open jurisdiction parquet_url rows": DERIVED},
     "diagnoses": {"participation": "taking-part"},
     "documents": {"details_url jurisdiction": DERIVED},
-    "drafts": {"jurisdiction text_url": DERIVED},
+    "drafts": {"ease jurisdiction text_url": DERIVED},
     "evaluations": {"criteria document_url": DERIVED},
     "evidence": {"title credit dated_on licence is_shown": "evidence"},
     "filled-formats": {"due_on format period": "questionnaires"},
