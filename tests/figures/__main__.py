@@ -10,7 +10,6 @@ import json
 import os
 import sqlite3
 import sys
-import time
 from collections import Counter, deque
 from collections.abc import Iterator, Sequence
 from contextlib import closing, suppress
@@ -26,6 +25,7 @@ from lxml import html
 
 from tests.figures.checking import NOT_TYPED, Finding, check_page, list_texts
 from tests.figures.site import OpenData, Page
+from tests.waiting import moment
 
 OF_EACH = 2  # pages of one type in one place
 
@@ -41,7 +41,7 @@ def check_site(url: str, database: str, apps: Sequence[str] = ()) -> Iterator[tu
                     url + urlsplit(address)._replace(scheme="", netloc="").geturl(), allow_redirects=False
                 )
             ).status_code == 429:
-                time.sleep(5)
+                moment(5)
             return answer
 
         def download(address: str) -> bytes:

@@ -27,6 +27,7 @@ EXCUSED = {
     ("observatory", "country", "tally"): "the sums of what an observatory shows: nothing to state",
     ("tlog", "memory"): "a monitor's own memory, in a file of whoever watches: no table of an installation",
     ("replay", "fold"): "what a monitor heard, in another file of whoever watches",
+    ("replay", "changes"): "what a monitor saw, in a third file of whoever watches",
     ("web", "counters"): "tries that are counted for an hour or a day: no table of a room, and nothing to state",
     ("catalogue", "usage", "counters"): "how often datasets are used: numbers about nobody, and nothing to state",
     ("observatory", "sites", "keeper"): "whose turn it is to be read: what a look finds is kept by an action",

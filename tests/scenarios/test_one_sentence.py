@@ -162,7 +162,7 @@ def test_a_plan_counts_its_steps_in_parts_that_add_up_as_its_chart_does(world: S
     places = read_shared(url, world.plan.urn) | {"download": read_table(world, "planes.csv")}
 
     assert squeeze(page.find_class("progress")[0].text_content()).startswith(
-        "1 de 21 pasos verificados. Los demás: 1 atrasado y 19 vencidos sin informe."
+        "1 de 21 pasos verificados. Los demás: 1 atrasado y 19 que vencieron sin informe."
     )
     assert page.xpath("string(//*[@id='en-el-tiempo']/h2)").endswith("21 pasos; 1 está terminado y verificado")
     assert "%" not in read_page(url)

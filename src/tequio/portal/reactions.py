@@ -10,7 +10,7 @@ from tequio.kit import clock
 from tequio.kit.event import Fact
 from tequio.kit.heard import Heard, Reactions
 from tequio.observatory.history.events import HistorySourceChanged
-from tequio.observatory.sites.events import ReadingChosen, SiteChanged
+from tequio.observatory.sites.events import ReadingChosen, SiteChanged, SiteJudged, SiteRemoved
 from tequio.people.events import PartsChosen
 from tequio.people.rights.events import PersonErased, PersonErasedAgain
 from tequio.portal import dataset, index, tally
@@ -65,7 +65,7 @@ def refresh_observed(heard: Heard) -> None:
 def settle_observed(heard: Heard) -> None:
     """Find the sites that an observatory reads from now on, and no commitment of one that it reads no more."""
     index.settle_kinds({"observed-site", "observed-commitment"})
-    if heard.data["step"] == "describe":
+    if heard.data.get("step") == "describe":
         index.refresh_kind("observed-site")
     elif heard.data["step"] == "erase":
         index.forget_for_good()
@@ -90,6 +90,8 @@ REACTIONS: Reactions = {
     Fact: [refresh_tally, refresh_index],
     HistorySourceChanged: [refresh_observed],
     SiteChanged: [refresh_observed],
+    SiteJudged: [refresh_observed, settle_observed],
+    SiteRemoved: [settle_observed],
     ReadingChosen: [settle_observed],
     PartsChosen: [refresh_parts, forget_download],
 }

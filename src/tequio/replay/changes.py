@@ -93,16 +93,16 @@ class Changes:
             yield from items
             return
         self._lists.add(place)
-        listed = self._recall(place, "")
+        listed = self._recall_reading(place, "")
         for item in items:
             self._compare_row(place, item, listed[0] if listed else None)
             yield item
         gone = "FROM seen WHERE place = ? AND key != '' AND turn < ?"
         for key, size, ids in self._base.execute(f"SELECT key, size, ids {gone}", [place, self._turn]).fetchall():
             about = {"thing": key, "name": key, "things": name_place(place), "url": self.site.address(place)}
-            self._add("changed-removed", size, ids.split(), **about)
+            self._note_change("changed-removed", size, ids.split(), **about)
         self._base.execute(f"DELETE {gone}", [place, self._turn])
-        self._keep(place, "", [], {})
+        self._keep_reading(place, "", [], {})
 
     def _compare_row(self, place: str, item: Mapping[str, Any], listed_at: int | None) -> None:
         values = read_row(item)
@@ -115,15 +115,15 @@ class Changes:
         name = name_row(item)[:_LONGEST] or key
         name = self._names[key] = self._names.get(name, name)
         about = {"thing": key, "name": name, "things": name_place(place), "url": url}
-        if before := self._recall(place, key):
+        if before := self._recall_reading(place, key):
             since, days, _ids, was = before
             for field in (one for one in was | marks if not is_same(was.get(one), marks.get(one), days)):
                 figure, now = Mark(*was[field]).figure if field in was else "", values.get(field, "—")[:_LONGEST]
                 said = {"field": field, "what": name_field(field), "was": figure, "now": now}
-                self._add("changed-figure" if figure else "changed", since, ids, **about, **said)
+                self._note_change("changed-figure" if figure else "changed", since, ids, **about, **said)
         elif listed_at is not None:
-            self._add("changed-added", listed_at, ids, **about)
-        self._keep(place, key, ids, marks)
+            self._note_change("changed-added", listed_at, ids, **about)
+        self._keep_reading(place, key, ids, marks)
 
     def read_other_lists(self) -> None:
         """Read the lists of the interface that no fact is shown in."""
@@ -160,13 +160,13 @@ class Changes:
             self._base.execute("INSERT OR IGNORE INTO seen (place, key, turn) VALUES (?, ?, 0)", [_PAGES, url])
 
     def _compare_page(self, url: str) -> None:
-        before = self._recall(_PAGES, url)
+        before = self._recall_reading(_PAGES, url)
         try:
             lines, links = read_page(self.site.get(url).decode(errors="replace"), self.site.url)
         except FileNotFoundError:
             self._base.execute("DELETE FROM seen WHERE place = ? AND key = ?", [_PAGES, url])
             if before:
-                self._add("changed-closed", before[0], before[2], url=url)
+                self._note_change("changed-closed", before[0], before[2], url=url)
             return
         for link in dict.fromkeys(links):
             with suppress(ValueError):
@@ -179,8 +179,8 @@ class Changes:
             for place, is_new in [*compare_lines(was, marks, days)][:_MOST_TOLD]:
                 start = max(place - (len(lines[place]) < _SHORT), 0)
                 said = {"now": " › ".join(one[:_LONGEST] for one in lines[start : place + 1]), "url": url}
-                self._add("changed-page" if is_new else "changed-cut", since, [*ids, *linked], **said)
-        self._keep(_PAGES, url, ids, marks)
+                self._note_change("changed-page" if is_new else "changed-cut", since, [*ids, *linked], **said)
+        self._keep_reading(_PAGES, url, ids, marks)
 
     def judge(self, listen: Callable[[], None]) -> list[Finding]:
         """Return the changes that no entry tells of, after `listen` heard what the log holds by now; remember all."""
@@ -193,12 +193,12 @@ class Changes:
         asked = "SELECT 1 FROM told WHERE id = ? AND idx >= ?"
         return any(self._base.execute(asked, [one, change.since]).fetchone() for one in change.ids)
 
-    def _add(self, code: str, since: int, ids: Iterable[str], **values: Any) -> None:
+    def _note_change(self, code: str, since: int, ids: Iterable[str], **values: Any) -> None:
         self._found.append(
             _Change(Finding(Word.CHANGED, code, _SAYS[code], values), since, frozenset(ids or [_ANYTHING]))
         )
 
-    def _recall(self, place: str, key: str) -> tuple[int, int, list[str], Any] | None:
+    def _recall_reading(self, place: str, key: str) -> tuple[int, int, list[str], Any] | None:
         """Return how long the log was at the last reading, how many days ago, which ids it named, and its marks."""
         asked = "SELECT size, day, ids, marks FROM seen WHERE place = ? AND key = ? AND marks IS NOT NULL"
         row = self._base.execute(asked, [place, key]).fetchone()
@@ -208,6 +208,6 @@ class Changes:
             else None
         )
 
-    def _keep(self, place: str, key: str, ids: Iterable[str], marks: object) -> None:
+    def _keep_reading(self, place: str, key: str, ids: Iterable[str], marks: object) -> None:
         row = [place, key, self.size, str(self.today), self._turn, " ".join(set(ids)), json.dumps(marks)]
         self._base.execute("INSERT OR REPLACE INTO seen VALUES (?, ?, ?, ?, ?, ?, ?)", row)

@@ -90,7 +90,9 @@ def mark_text(text: str, today: date, name: str = "") -> Mark:
 @lru_cache(maxsize=2)
 def _find_today(today: date) -> re.Pattern[str]:
     days = [today + timedelta(days=step) for step in (-1, 0, 1)]  # it is one of them anywhere
-    spelled = (rf"{one}|{one:%d/%m/%Y}|\b{one.day} (de )?[^\W\d]+ (de )?{one.year}" for one in days)
+    spelled = (
+        rf"{one}|\b0?{one.day}/0?{one.month}/{one.year}|\b{one.day} (de )?[^\W\d]+ (de )?{one.year}" for one in days
+    )
     return re.compile(rf"({'|'.join(spelled)})(T\S+|,?( a las| at)? \d\d:\d\d(:\d\d)?)?")
 
 

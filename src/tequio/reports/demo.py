@@ -76,6 +76,13 @@ def tell_links(plan: ActionPlan, told: _Told, who: _Told) -> None:
             link_gathering(commitment=commitment, gathering=met, **who)
 
 
+def tell_cited_diagnosis(plan: ActionPlan, told: _Told, who: _Told) -> None:
+    """Hand in the page of the place's diagnosis as evidence."""
+    study = Diagnosis.objects.get(jurisdiction=plan.jurisdiction)
+    url = settings.BASE_URL + study.get_absolute_url()
+    _hand_in(plan, told, who, kind=EvidenceKind.LINK, title=study.title, licence=Licence.CC_BY, url=url)
+
+
 def tell_deliverable_pages(plan: ActionPlan, told: _Told, who: _Told) -> None:
     """Give each deliverable a page of this site: by its path, or that of the place's diagnosis."""
     commitment = _find_numbered(plan, told["commitment"])
@@ -134,6 +141,7 @@ def _find_numbered(plan: ActionPlan, commitment: int, milestone: int = 0) -> Any
 
 
 TELLERS = {
+    "diagnosis_as_evidence": tell_cited_diagnosis,
     "report_begun": tell_report,
     "report_renewed": tell_next_version,
     "lessons_left": tell_lessons,

@@ -85,7 +85,7 @@ def count_country(page, data):
 def tell_commitments(page, data):
     for one in read_file(page, data):
         is_own = one["url"].endswith(page.path)
-        yield Near("" if is_own else one["title"], f"llevaba {int(one['days_late']):,} día")
+        yield Near("" if is_own else one["title"], f"hacía {int(one['days_late']):,} día")
         yield Near("" if is_own else one["title"], f"fila {one['source_row']}")
         yield Near(one["title"], f"Fila: {one['source_row']}")
     yield Label(r"\b\d\d?\. [A-ZÁÉ]")  # a goal

@@ -110,7 +110,7 @@ def test_a_silent_site_is_named_and_its_copy_is_read(client, country):
     html = client.get(country.late.get_absolute_url()).text
     assert all(
         one in html
-        for one in ("Medir los pozos", "3 de febrero de 2024", "Dejó de responder", "llevaba 30 días vencida, al ")
+        for one in ("Medir los pozos", "3 de febrero de 2024", "Dejó de responder", "había pasado hacía 30 días, al ")
     )
     assert "<dd>OK</dd>" in client.get(country.old.get_absolute_url()).text
     (row,) = read_rows(client, f"?sitio={country.silent.site.public_id}")

@@ -149,7 +149,7 @@ def withdraw_plan(*, plan: ActionPlan, reason: str, actor: Actor, at: datetime) 
 def close_reporting(*, plan: ActionPlan, on: date | None, source: str, actor: Actor, at: datetime) -> ActionPlan:
     """Say up to which day a past plan has information, and by which documents; without a day, take that back.
 
-    Raises Refused unless all its dates had passed when it came to this site (`queries.is_past_plan`), for a day before
+    Raises Refused unless all its dates had passed when it came to this site (`queries/arrival.py`), for a day before
     its start or after today, and without a source.
     """
     plan = lock_row(ActionPlan.objects.select_related("jurisdiction"), plan.pk, of=())

@@ -85,7 +85,7 @@ def test_answers_first_with_its_steps_kept_late_and_unproven(world: SimpleNamesp
 
     assert (
         "Es responsable de 7 pasos. Verificados: 1. Los demás: 1 reportado como terminado sin verificar"
-        " y 5 vencidos sin informe. Cifras al 12 de junio de 2025. Pregúntale"
+        " y 5 que vencieron sin informe. Cifras al 12 de junio de 2025. Pregúntale"
     ) in said
     assert "1 de 7 pasos verificados. Los demás: 1 reportado" in said
     assert "Dirección, Unidad de Datos" in said

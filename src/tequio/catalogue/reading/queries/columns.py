@@ -39,6 +39,7 @@ class Sketch:
     column: Column
     kind: str
     empty: int
+    share: int
     least: str
     most: str
     bins: Sequence[Bar]
@@ -93,6 +94,7 @@ def _sketch_column(column: Column, field: Field, rows: int) -> Sketch:
         column,
         kind=str(KINDS[type_]),
         empty=rows - filled,
+        share=100 * filled // max(rows, 1),
         least=say(summary["least"]) if "least" in summary else "",
         most=say(summary["most"]) if "most" in summary else "",
         bins=_size_bars(bins, max((count for _label, count in bins), default=1)),

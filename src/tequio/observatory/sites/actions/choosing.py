@@ -19,7 +19,7 @@ from tequio.observatory.models import Observatory, ObservedSite
 from tequio.observatory.policies import can_keep_observatory
 from tequio.observatory.sites import events, policies
 from tequio.observatory.sites.actions._copying import count_once
-from tequio.observatory.sites.actions.stating import state_verdict
+from tequio.observatory.sites.actions._stating import state_verdict
 from tequio.observatory.sites.checks import check_room, count_room
 from tequio.observatory.sites.imports import Named, find_public_site
 from tequio.observatory.sites.models import SharedList
@@ -75,8 +75,9 @@ def ask_for_look(*, site: ObservedSite, actor: Actor, at: datetime) -> None:
         check_room()
         _set_standing(site, SiteStanding.WAITING, "", at)
         state_verdict(site=site, actor=actor, at=at)
-    site.save()
-    _trace_choice(site.jurisdiction, "look", site.address, actor, at)
+    else:
+        site.save()
+        _trace_choice(site.jurisdiction, "look", site.address, actor, at)
 
 
 @transaction.atomic
@@ -89,7 +90,6 @@ def retire_site(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) 
     site.next_at = site.began_at = None
     _set_standing(site, SiteStanding.RETIRED, take_reason(reason), at)
     state_verdict(site=site, actor=actor, at=at)
-    _trace_choice(site.jurisdiction, "retire", site.address, actor, at)
 
 
 @transaction.atomic
@@ -103,7 +103,6 @@ def trust_anew(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) -
     site.standing, site.since, site.next_at = SiteStanding.WAITING, at, at
     _forget_trust(site)
     state_verdict(site=site, actor=actor, at=at)
-    _trace_choice(site.jurisdiction, "trust", site.address, actor, at)
 
 
 @transaction.atomic
@@ -123,7 +122,6 @@ def erase_copy(*, site: ObservedSite, reason: str, actor: Actor, at: datetime) -
     state_verdict(site=site, is_listed=bool(is_told), actor=actor, at=at)
     if not is_told:
         site.delete()
-    _trace_choice(site.jurisdiction, "erase", site.address, actor, at)
 
 
 @transaction.atomic

@@ -12,7 +12,7 @@ from tequio.observatory.actions._revising import revise_observatory
 from tequio.observatory.models import Observatory, ObservedSite
 from tequio.observatory.sites import events, policies, queries
 from tequio.observatory.sites.actions._copying import renew_copy
-from tequio.observatory.sites.actions.stating import state_verdict
+from tequio.observatory.sites.actions._stating import state_verdict
 from tequio.observatory.sites.verdict import join_findings, judge_site, name_finding
 from tequio.observatory.sites.vocab import DAILY, HOURLY, SECOND_TRY, ChangeKind
 from tequio.observatory.vocab import SiteStanding
@@ -33,13 +33,16 @@ def keep_survey(*, site: ObservedSite, survey: Survey, actor: Actor, at: datetim
     _end_look(found, survey, at)
     is_judged = _renew_standing(found, survey, at - timedelta(days=rules.still_days), at)
     found.save()
-    if is_judged or accused != queries.list_accusations(found) or not queries.is_stated(found):
-        state_verdict(site=found, actor=actor, at=at)
-    if not (is_new or is_judged):
+    is_verdict = is_judged or accused != queries.list_accusations(found) or not queries.is_stated(found)
+    if not (is_new or is_verdict):
         return
-    revise_observatory(found.jurisdiction_id)
-    changed = events.SiteChanged(tenant=found.jurisdiction.urn, subject=found.urn, standing=found.standing)
-    audit(changed, actor=actor, at=at)
+    if is_new or is_judged:
+        revise_observatory(found.jurisdiction_id)
+    if is_verdict:
+        state_verdict(site=found, actor=actor, at=at)
+    else:
+        changed = events.SiteChanged(tenant=found.jurisdiction.urn, subject=found.urn, standing=found.standing)
+        audit(changed, actor=actor, at=at)
 
 
 def _end_look(site: ObservedSite, survey: Survey, at: datetime) -> None:

@@ -5,21 +5,15 @@ from __future__ import annotations
 from datetime import datetime
 from typing import Any
 
-from django.db import transaction
-
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document, hash_text
-from tequio.kit.policy import require
 from tequio.observatory.models import ObservedSite
-from tequio.observatory.policies import can_keep_observatory
-from tequio.observatory.sites import events, policies, queries
+from tequio.observatory.sites import events, queries
 from tequio.record.actions import record
 
 
-@transaction.atomic
 def state_verdict(*, site: ObservedSite, is_listed: bool = True, actor: Actor, at: datetime) -> None:
-    """State how a site stands, or that it leaves the list. Only the actions that change that call this."""
-    require(policies.can_read_sites(actor) or can_keep_observatory(actor, site.jurisdiction))
+    """State how a site stands, or that it leaves the list."""
     named: dict[str, Any] = {"tenant": site.jurisdiction.urn, "subject": site.urn}
     if not is_listed:
         record(events.SiteRemoved(**named), actor=actor, at=at)
