@@ -67,7 +67,7 @@ def settle_observed(heard: Heard) -> None:
     index.settle_kinds({"observed-site", "observed-commitment"})
     if heard.data.get("step") == "describe":
         index.refresh_kind("observed-site")
-    elif heard.data["step"] == "erase":
+    elif heard.data.get("step") == "erase" or heard.data.get("standing") == "retired" or not heard.data:  # or removed
         index.forget_for_good()
         clear_journal()
 

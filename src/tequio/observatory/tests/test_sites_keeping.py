@@ -175,7 +175,7 @@ def test_each_decision_leaves_its_mark_and_calls_off_a_look(world, at):
         *((kind, "Por oficio.", []) for kind in ("trusted", "standing", "erased")),
     ]
     steps = record.trail_of(world.jurisdiction.urn).filter(type="observatory.reading-chosen")
-    assert [one.data["step"] for one in steps] == ["erase", "retire", "trust", "look", "describe", "add"]
+    assert [one.data["step"] for one in steps] == ["look", "describe", "add"]  # the others are public facts
     assert ([count for count, _words in queries.count_standings(world.jurisdiction)], revisions()) == ([1], [2, 9])
     for known in ({}, {"beginnings": 1, "found_in": URL}):
         put(site, **known)
