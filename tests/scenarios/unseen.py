@@ -139,7 +139,7 @@ UNHELD = {
     "contributions": {"purpose": "voices", "waited_days disclosures": DERIVED},
     "dataset-versions": {"jurisdiction": DERIVED},
     "datasets": {"csv_url is_open jurisdiction parquet_url rows": DERIVED},
-    "diagnoses": {"participation": "taking-part"},
+    "diagnoses": {"on_paper participation": "taking-part"},
     "documents": {"details_url jurisdiction": DERIVED},
     "drafts": {"ease jurisdiction text_url": DERIVED},
     "evaluations": {"criteria document_url": DERIVED},
@@ -182,5 +182,6 @@ UNHELD = {
     "workshops": {  # the texts of its gathering and its cycle
         "convener jurisdiction men on other precision presence state title unsaid venue women": DERIVED,
         "activity audience cycle_title facilitator hours is_outreach stage university": DERIVED,
+        "survey": "taking-part",
     },
 }
