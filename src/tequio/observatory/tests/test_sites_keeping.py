@@ -134,7 +134,7 @@ def test_only_what_differs_is_news_and_what_is_hidden_stays(world, at):
     keep(site, Survey(copy=copy | {"datasets": [dataset | {"key": "k", "title": ""}, dataset | {"place": "x"}]}), at)
     changes = [(one.kind, one.title) for one in lists.CHANGES.find(world.jurisdiction)]
     assert changes == [("added", "k"), ("gone", dataset["title"]), ("standing", "")]
-    assert (revisions(), record.trail_of(site.urn).count()) == ([2, 3], 2)
+    assert (revisions(), record.trail_of(site.urn).count()) == ([2, 3], 1)  # its first verdict is a public fact
     assert [one["title"] for one in queries.describe_copy(site)["datasets"]] == ["k"]
     assert queries.count_copy(site) == {"places": 1, "repeated": 0, "promised": 1}
     choosing.retire_site(site=site, reason="Cerró.", **world.by)

@@ -8,4 +8,4 @@ from tequio.reports.yearbook import exports
 
 def fill() -> None:
     """Speak in the slots below."""
-    dictionaries.add(lambda: exports.FIELDS)
+    dictionaries.add(lambda: list(exports.FIELDS))
