@@ -125,7 +125,7 @@ def calendar(request: Request, public_id: str, slug: str) -> HttpResponse:
     search = HorizonSearch(request.GET, horizons=horizons)
     leaves = search.narrow_milestones(Milestone.objects.filter(commitment=found))
     today = found.plan.cap_day(found.plan.jurisdiction.day_of(clock.now()))
-    words = gantt_words() | {"today": name_last_day(found.plan)}
+    words = {**gantt_words(), "today": name_last_day(found.plan)}
     drawing = gantt.draw(gantt_bars(queries.leaves(leaves, at=clock.now())), on=today, words=words)
     return page(
         request,
