@@ -38,6 +38,8 @@ _PARAGRAPH = re.compile(r"<p>(.*?)</p>", re.DOTALL)
 # How rows say that they were taken back. A page that stays to tell so must not be shown as an invitation.
 _ENDED = frozenset({"withdrawn", "cancelled", "called-off", "erased", "hidden", "retired", "revoked", "void", "voided"})
 _ENDINGS = ("is_withdrawn", "is_cancelled", "withdrawn_at", "erased_at")
+# The beginning of a clause with a number: without its end, it could say something else.
+_CUT_FIGURE = re.compile(r"(?<=[.;]) [^.;\d]{0,40}\d[^.;]{0,40}…$")
 _TAG = re.compile(r"<[^>]*>")
 
 
@@ -78,6 +80,7 @@ def describe_page(request: HttpRequest, html: str, context: Mapping[str, Any]) -
     description = " ".join(str(said)[: 2 * LONGEST].split())
     if len(description) > LONGEST:
         description = shorten(description, LONGEST, placeholder="…")
+        description = _CUT_FIGURE.sub(" …", description)
     plain, site = _write_address(request, context), str(settings.SITE_TITLE)
     if picture := context.get("share_picture"):
         picture, alt = keep_language(picture), description

@@ -45,6 +45,7 @@ def test_a_group_lists_the_public_commitments_that_name_it_with_their_verdict(
         (hit,) = page.find_class("hits")[0]
         assert hit.xpath("h2/a/@href") == [world.lab.get_absolute_url()]
         assert verdict.word in hit.text_content()
+        assert page.xpath("//meta[@name='description']/@content")[0].endswith("mayores: 1 compromiso.")
         assert page.xpath("normalize-space(//option[@selected])") == "Personas adultas mayores (1)"
         assert "Personas que viven con VIH" in page.xpath("//aside[@aria-labelledby='unnamed']//li/text()")
 

@@ -96,8 +96,10 @@ def results(request: Request) -> Context:
     """Open with this year and the last in brief, the newest reports and rulings, and what came of taking part."""
     place, at = request.jurisdiction, clock.now()
     has_years = place is not None and leads_on(address_of("reports:years", place.slug))
+    years = list_years(place, at=at)[:2] if has_years else []
     return {
-        "years": list_years(place, at=at)[:2] if has_years else [],
+        "years": years,
+        "description": " ".join([f"{place.name}, {years[0].year}.", *years[0].answer[:2]]) if years else "",
         "sums": None if place else cloth.add_up(tally.read_sums(at)[0]),
         "newest": entries.list_reports(place),
         "outcomes": list_outcomes(place) if place else [],

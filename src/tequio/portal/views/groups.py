@@ -33,11 +33,15 @@ def by_group(request: Request) -> HttpResponse:
     if request.GET.get("formato") in ("csv", "xlsx"):
         return _hand_over_groups(request, list(found))
     shown = Paginator(found, PER_PAGE).get_page(request.GET.get("page"))
+    heading = _("What was promised to groups in vulnerable situations")
+    said = _say_count(shown.paginator.count, chosen.name if chosen else _("Every group"))
+    where = f" · {request.jurisdiction.name}" if request.jurisdiction else ""
     return page(
         request,
         "portal/groups.html",
-        heading=_("What was promised to groups in vulnerable situations"),
-        counted=_say_count(shown.paginator.count, chosen.name if chosen else _("Every group")),
+        heading=heading,
+        counted=said,
+        description=f"{heading}{where}. {said}",
         search=_offer_groups(counted, chosen),
         chosen=chosen,
         unnamed=[term for term, count in counted if not count],

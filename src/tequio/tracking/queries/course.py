@@ -28,6 +28,7 @@ class Course:
     curve: Curve
     undated: int
     moved: int
+    ahead: int = 0  # reported as finished, and not among those that were due
 
     @property
     def is_empty(self) -> bool:
@@ -54,6 +55,9 @@ class Course:
             if reported
             else _("none is reported as finished")
         )
+        if due and self.ahead:  # or they would read as a part of those that were due
+            early = ngettext("(%(n)s was not due yet)", "(%(n)s were not due yet)", self.ahead)
+            second += " " + early % {"n": f"{self.ahead:,}"}
         return f"{first}; {second}"
 
     @property
@@ -112,4 +116,5 @@ def trace_course(plan: ActionPlan, verdicts: Iterable[Verdict], *, at: datetime)
         today=today,
     )
     moved = sum(step.first_end.last != step.end.last for step in steps if step.end and step.first_end)
-    return Course(plan, curve, undated=len(steps) - len(curve.promised), moved=moved)
+    ahead = sum(not step.end or step.end.last > today for step, _day in ended)
+    return Course(plan, curve, undated=len(steps) - len(curve.promised), moved=moved, ahead=ahead)

@@ -28,6 +28,13 @@ def test_its_title_and_first_words_speak_unless_the_template_or_the_view_does() 
     assert read(said, own, description="De la vista") == ["De la vista"]
 
 
+def test_a_figure_is_not_cut_from_what_it_counts() -> None:
+    start = "hilo " * 40 + "va;"
+    said = f"{start} 12 más pasaron su fecha, sin que nadie informara de ellos."
+
+    assert read('//meta[@property="og:description"]/@content', description=said) == [f"{start} …"]
+
+
 def test_what_people_wrote_stays_text_and_is_cut_between_words() -> None:
     (said,) = read('//meta[@property="og:description"]/@content', description='"><script>x</script> ' + "hilo " * 99)
 
