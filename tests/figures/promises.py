@@ -15,7 +15,7 @@ PARTS = {
     "claimed": "reportado… sin verificar",
     "incomplete": "incompleto",
     "late": "atrasado",
-    "late_unreported": "vencido… sin informe",
+    "late_unreported": "…venci… sin informe",
     "open": "pendiente… sin atraso",
     "unreported": "sin informe",
 }
@@ -115,7 +115,7 @@ def _read_promises(data: OpenData) -> list[Promise]:
         until = plans[row["plan"]]["reported_until"]
         on = min(str(data.today), until or str(data.today))
         steps = [judge_step(one, on, is_past_plan=bool(until)) for one in data.api("milestones", commitment=row["urn"])]
-        text = data.json(f"/api/v1/commitments/{row['id']}")["text"] or {}
+        text = data.json(f"/api/v1/commitments/{row['id']}")["now"]
         found.append(Promise(row, text, steps, on, bool(until), *_count_amended(data, row)))
     return found
 
@@ -143,6 +143,16 @@ def list_steps(promises):
     return [step for one in promises for step in one.steps]
 
 
+def lacks_evidence(step):
+    return not step["evidence"]["submitted"] + step["evidence"]["accepted"]
+
+
+def write_delay(step):
+    """Write the days of a late milestone: nobody knows whether one without a report is late."""
+    days = f"{step['days_late']:,} día"
+    return f"{days}… de atraso" if step["is_confirmed"] else f"venció hace {days}"
+
+
 def tell_steps(steps):
     """Yield the phrases that count some milestones in parts that add up."""
     total, parts = len(steps), Counter(one["part"] for one in steps)
@@ -155,6 +165,7 @@ def tell_steps(steps):
         yield f"{total:,} pasos, todos verificados" if kept else f"{total:,} pasos y ninguno está verificado"
     yield from (f"{parts[name]:,} {words}" for name, words in PARTS.items() if parts[name])
     yield from (f"{late:,} paso… atrasado", f"{silent:,} paso… sin informe", f"{silent:,} … su fecha, sin informe")
+    yield f"{sum(map(lacks_evidence, steps)):,} paso… sin evidencia"
 
 
 def tell_commitment(promise):
@@ -169,8 +180,17 @@ def tell_commitment(promise):
     if promise.delay:
         whose = "paso" if promise.late else "compromiso"
         yield from (f"{whose}… lleva {promise.delay:,} día", f"{whose}… venció hace {promise.delay:,} día")
+    yield f"Responsables: … y {count_leads(promise) - 1} más"
     if promise.dropped:
         yield from (f"quitaron {promise.dropped} pasos", f"{promise.dropped_late} de ellos")
+
+
+def count_leads(promise):
+    """Count who leads it for the government; else all of the government; else its parties."""
+    named = [one for one in promise.row["parties"] if one["section"] == "government" and one["role"] != "supervision"]
+    parties = [one for one in promise.text.get("shares", ()) if one["role"] == "party"]
+    found = [one for one in named if one["role"] == "lead"] or named or parties
+    return len({one["institution"] or one["name"] for one in found})
 
 
 def tell_score(promises):

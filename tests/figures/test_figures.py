@@ -18,6 +18,8 @@ from tests.figures.site import RECIPES, Near, OpenData, Page
 from tests.house.sources import nobody
 from tests.standing import AT
 
+OTHER_NAMES = {"directories": "people", "progress": "tracking"}  # files of recipes that are not called as their app
+
 
 def download(address):
     with transaction.atomic():
@@ -50,9 +52,9 @@ def test_every_figure_follows_from_the_open_data(standing, written, monkeypatch,
     monkeypatch.setattr(root.throttle, "most", 1_000_000)
     caplog.set_level("ERROR", "django.request")  # not every page has a CSV
     data = OpenData(download, localdate(AT))
-    pages = [one for one in open_pages(standing, ["anonymous"], app.replace("directories", "people")) if one.is_public]
-    if app == "directories":  # the pages of institutions tell what `tracking` knows
-        pages = [one for one in pages if not one.name.startswith("people:institution")]
+    pages = [one for one in open_pages(standing, ["anonymous"], OTHER_NAMES.get(app, app)) if one.is_public]
+    if app == "progress":
+        pages = [one for one in pages if one.name.split(":")[1] in ("plans", "plan", "commitment", "milestone", "late")]
 
     found = [(one, line) for one in pages for line in check_page(name_page(one.path), one.text, data, written)]
 

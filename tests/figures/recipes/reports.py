@@ -27,7 +27,7 @@ def tell_answer(rows):
     late, unreported = (count(rows, "commitment", one) for one in LATE)
     older, unknown = count(rows, "earlier-commitment", *LATE), count(rows, "commitment", "unknown")
     yield from (f"{kept or claimed} de…{total} compromisos", f"sus {total} compromisos", f"los {total}")
-    yield from (f"{late} termin…el año con atraso", f"{late} va…atrasad", f"En {unreported}…venció sin informe")
+    yield from (f"{late} cerr…el año con atraso", f"{late} va…atrasad", f"En {unreported}…venció sin informe")
     yield from (f"{claimed} se report", f"{claimed} se dice", f"{unknown} no tiene…informe")
     yield f"otros {total - kept - claimed - late - unreported - unknown} no van"
     yield from (f"Con {older} más de años…: {late + unreported + older}", f"De años anteriores…: {older}")

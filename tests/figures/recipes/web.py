@@ -11,7 +11,7 @@ from tests.figures.site import Label, NotOpen, figures_of
 def count_rows(page, data):
     path, mark, query = page.path.partition("?")
     with suppress(FileNotFoundError):
-        yield f"{len(data.csv(path.rstrip('/') + '.csv' + mark + query)):,} resultado"
+        yield f"{len(data.csv((path.rstrip('/') or '/') + '.csv' + mark + query)):,} resultado"
 
 
 @figures_of("web:gallery", "web:sample-home", "web:sample-commitment", "web:sample-desk", "portal:api")

@@ -1,0 +1,1 @@
+"""Following by mail counts nothing in public."""
