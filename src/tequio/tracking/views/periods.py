@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime, timedelta
+from fractions import Fraction
 from functools import partial
 from typing import Any
 
@@ -29,6 +30,7 @@ from tequio.tracking.forms import (
     SpanForm,
 )
 from tequio.tracking.models import Period, Rules
+from tequio.tracking.progress import Figures
 from tequio.tracking.verdict import format_late_steps
 from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import hand_over_records
@@ -237,6 +239,7 @@ def _show_closed_period(request: Request, period: Period, context: dict[str, Any
     body = period.snapshot.body
     context["steps"] = queries.list_closed_steps(body)
     late, unreported = (sum(one[name] for one in context["steps"]) for name in ("is_late", "is_late_unreported"))
+    context["whole"] = Figures(*(Fraction(body[name]) for name in ("reported", "verified", "unknown")))
     context["lateness"] = format_late_steps(late, unreported)
     return page(request, "tracking/period_closed.html", body=body, missing=queries.link_gaps(body), **context)
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Callable, Mapping
 from datetime import datetime
 from typing import Any
@@ -191,8 +192,14 @@ def stakeholders(plan: ActionPlan) -> Crossing:
             )
         )
     made.sort(key=lambda row: (row.cells[1].text, row.cells[0].text))
-    counts = [f"{label}: {sum(code in row.choices for row in made)}" for code, label in sectors.items()]
-    names = (_("Institution or organisation"), _("Sector"), _("Part it plays"), _("Milestones"), _("Commitments"))
+    counts = [f"{label}: {count}" for label, count in Counter(row.cells[1].text for row in made).items()]
+    names = (
+        _("Institution or organisation"),
+        _("Sector"),
+        _("Part it plays"),
+        _("Milestones that name it"),
+        _("Commitments"),
+    )
     return Crossing(names, made, sorted(sectors.items(), key=lambda pair: pair[1]), counts)
 
 
