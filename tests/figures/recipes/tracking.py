@@ -239,7 +239,7 @@ def tell_shares(page, data):
     complying = 0
     for party in parties:
         own = [one for one in promise.steps if one["urn"] in party["milestones"]]
-        kept, needed = sum(weigh_step(one)[1] == 1 for one in own), min(party["minimum"] or len(own), len(own))
+        kept, needed = sum(one["part"] == "verified" for one in own), min(party["minimum"] or len(own), len(own))
         complying += bool(own) and kept >= needed
         yield f"{kept} verificado…, de {needed} que necesita"
     yield f"{complying} de {len(parties)} parte"

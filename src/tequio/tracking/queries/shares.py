@@ -18,8 +18,10 @@ from tequio.plans.models import ActionPlan, Commitment, Milestone, Share
 from tequio.plans.queries.shares import Part, is_complete
 from tequio.plans.vocab import Assured, ShareRole, State
 from tequio.tracking import progress
-from tequio.tracking.progress import ONE, Figures
+from tequio.tracking.progress import Figures
 from tequio.tracking.queries.figures import CommitmentProgress, progress_of
+from tequio.tracking.queries.rows import standing_of
+from tequio.tracking.vocab import Status
 
 _select_a_party = prepared(lambda key: Share.objects.filter(commitment=key, role=ShareRole.PARTY).values("pk")[:1])
 
@@ -120,10 +122,12 @@ def _party_progress(share: Share, measured: CommitmentProgress) -> PartyProgress
     keys = {leaf.public_id for leaf in leaves}
     lines = [line for line in measured.lines if line.leaf in keys]
     known: dict[str, Any] = {"key": str(share.pk), "minimum": share.minimum}
+    # As in the commitment's verdict, a milestone that reached its target is not done until it is finished.
+    standings = [standing_of(measured.milestones[line.leaf]) for line in lines]
     return PartyProgress(
         share=share,
         milestones=leaves,
-        reported=Part(done=tuple(line.reported == ONE for line in lines), **known),
-        verified=Part(done=tuple(line.verified == ONE for line in lines), **known),
+        reported=Part(done=tuple(one.status == Status.FINISHED for one in standings), **known),
+        verified=Part(done=tuple(one.is_finished for one in standings), **known),
         figures=progress.measure_lines(lines),
     )

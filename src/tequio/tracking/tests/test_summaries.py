@@ -67,6 +67,8 @@ def test_a_transversal_one_is_kept_on_the_day_when_the_last_party_did_its_minimu
     joint = shares.joint_of(story.lab)
     assert_has(joint, complying_count=1, is_complete=False, allies=(ally,), unassigned=(story.last,))
     assert (sum(joint.parties[1].reported.done), joint.parties[1].figures.reported) == (1, Fraction(7, 12))
+    put(worlds.standing(story.counted), value=80, accepted_value=80)  # its target, but it is not finished
+    assert shares.joint_of(story.lab).complying_count == 1
     assert verdict(story, at).code == "late"
     south.milestones.add(story.last)
     assert verdict(story, at).code == "claimed"
