@@ -186,7 +186,7 @@ def write_workbook(keys: Sequence[int], *, site: str, source: str, at: datetime,
     meanings = dict.fromkeys(f"{one.title} ({one.name}): {one.meaning}" for one in (*FIELDS, *STEP_FIELDS))
     notes = [_("The same list, as it stands today: %(address)s") % {"address": source}, *meanings]
     return spreadsheet.xlsx_to_read(
-        sheets, title=_("Everything overdue or unreported"), notes=notes, notes_name=_("Dictionary")
+        sheets, title=_("Everything past its date"), notes=notes, notes_name=_("Dictionary")
     )
 
 

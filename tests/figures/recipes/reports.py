@@ -100,7 +100,7 @@ def tell_month(rows, name):
     yield from (Near(name, one) for one in (*tell_news(rows), f"Empez… {count(rows, 'commitment')} compromiso"))
     yield f"Vencía… {count(rows, 'milestone')} paso"
     fates = {"verified": "verificad", "claimed": "por revisar", "late": "sigue", "late-unreported": "…pas…su fecha"}
-    for standing, words in (fates | {"moved": "…fecha", "open": "sin terminar"}).items():
+    for standing, words in (fates | {"moved": "…fecha", "open": "sin terminar", "unknown": "sin informe"}).items():
         yield f"{count(rows, 'milestone', standing)} {words}"
 
 

@@ -107,7 +107,7 @@ def late_file(request: Request, shape: str, of_steps: bool = False) -> HttpRespo
         return redirect(f"{reverse('portal:late')}?{request.GET.urlencode()}")
     keys = list(late.find_late(counted, **form.asked))
     make = partial(_write_late, request, keys, form.query, shape=shape, of_steps=of_steps, at=at)
-    title, back = _("Everything overdue or unreported"), reverse("portal:late") + form.query
+    title, back = _("Everything past its date"), reverse("portal:late") + form.query
     return large.answer_by_size(request, make, is_large=len(keys) > LONG, title=title, back_url=back, shelf="late")
 
 

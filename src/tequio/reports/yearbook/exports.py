@@ -76,7 +76,7 @@ def _judge_commitment(then: Verdict) -> str:
 def _judge_milestone(due: Due) -> str:
     one = due.thread
     return _choose_standing(
-        one.is_accepted, one.is_claim, one.is_reported_late, one.is_late_unreported, due.is_postponed
+        one.is_accepted, one.is_claim, one.is_reported_late, one.is_late_unreported, due.is_postponed, due.is_silent
     )
 
 

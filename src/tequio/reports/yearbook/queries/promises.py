@@ -107,7 +107,7 @@ class Promises:
         count, kept = self.score.count, self.score.kept
         if not count:
             return _("No commitment was scheduled for this year.")
-        if self.score.unknown == count:
+        if not kept and (self.score.unknown or self.score.until):
             return self.score.headline
         if kept == count:
             said = ngettext("Its one commitment was completed.", "Its %(all)s commitments were completed.", count)

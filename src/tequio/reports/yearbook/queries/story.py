@@ -71,12 +71,15 @@ class Month:
         proven, claimed = sum(one.is_accepted for one in threads), sum(one.is_claim for one in threads)
         late, moved = sum(one.is_late for one in threads), sum(due.is_postponed for due, _milestone in self.steps)
         unreported = sum(one.is_late_unreported for one in threads)
+        silent = sum(due.is_silent and not (due.thread.is_late or due.is_postponed) for due, _milestone in self.steps)
+        rest = count - proven - claimed - late - moved - silent
         fates = (
             (ngettext("%(n)s verified", "%(n)s verified", proven), proven),
             (ngettext("%(n)s awaiting review", "%(n)s awaiting review", claimed), claimed),
             (ngettext("%(n)s still overdue", "%(n)s still overdue", late - unreported), late - unreported),
             (ngettext("%(n)s moved to a later date", "%(n)s moved to a later date", moved), moved),
-            (ngettext("%(n)s unfinished", "%(n)s unfinished", rest := count - proven - claimed - late - moved), rest),
+            (ngettext("%(n)s unfinished", "%(n)s unfinished", rest), rest),
+            (ngettext("%(n)s with no report", "%(n)s with no report", silent), silent),
         )
         due = ngettext("%(n)s milestone fell due", "%(n)s milestones fell due", count) % {"n": f"{count:,}"}
         counted = ", ".join(words % {"n": f"{number:,}"} for words, number in fates if number)
