@@ -43,7 +43,7 @@ GROUPS = {
     "tables-kinds": "src/tequio/tables/k*/ src/tequio/tables/ru*/",
     "tables-store": "src/tequio/tables/s*/",
     "tables-text": "src/tequio/tables/t*/",
-    "contracts": "tests/contracts tests/house tests/security",
+    "contracts": "tests/contracts tests/figures tests/house tests/security",
     "cache": "tests/cache",
     "scenarios-a-r": "tests/scenarios/test_[a-r]*.py",
     "scenarios-s-z": "tests/scenarios/test_[!a-r]*.py",
