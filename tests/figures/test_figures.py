@@ -13,12 +13,14 @@ from django.utils.timezone import localdate
 
 from tequio.config.api import root
 from tests.contracts.opened import open_pages
-from tests.figures.checking import APPS, NOT_TYPED, SOURCE, check_page, list_texts
+from tests.contracts.test_pages import ROWS
+from tests.figures.checking import NOT_TYPED, SOURCE, check_page, list_texts
 from tests.figures.site import RECIPES, Near, OpenData, Page
 from tests.house.sources import nobody
 from tests.standing import AT
 
-OTHER_NAMES = {"directories": "people", "progress": "tracking"}  # files of recipes that are not called as their app
+APPS = sorted({row["name"].split(":")[0] for row in ROWS if ":" in row["name"] and row["anonymous"] == "200"} - {"api"})
+WITHOUT_PAGES = {"files"}
 
 
 def download(address):
@@ -52,13 +54,11 @@ def test_every_figure_follows_from_the_open_data(standing, written, monkeypatch,
     monkeypatch.setattr(root.throttle, "most", 1_000_000)
     caplog.set_level("ERROR", "django.request")  # not every page has a CSV
     data = OpenData(download, localdate(AT))
-    pages = [one for one in open_pages(standing, ["anonymous"], OTHER_NAMES.get(app, app)) if one.is_public]
-    if app == "progress":
-        pages = [one for one in pages if one.name.split(":")[1] in ("plans", "plan", "commitment", "milestone", "late")]
+    pages = [one for one in open_pages(standing, ["anonymous"], app) if one.is_public]
 
     found = [(one, line) for one in pages for line in check_page(name_page(one.path), one.text, data, written)]
 
-    assert pages
+    assert pages or app in WITHOUT_PAGES
     nobody(
         f"{page.name} {page.path}: {line.rest} ← {line.line}" for page, line in found if line.standing == "unexplained"
     )

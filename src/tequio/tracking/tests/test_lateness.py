@@ -161,7 +161,7 @@ def test_a_plan_counts_its_commitments_in_sentences():
     assert mixed.lateness == "3 are now overdue. In 1 more, a milestone is past its date with no report."
     assert mixed.waiting == "1 is reported as finished, not verified yet. The other 2 are not overdue."
     assert score(claimed=2).headline.startswith("2 of its 9 commitments are reported")
-    assert [score(steps=n, claimed_steps=3).waiting[:23] for n in (9, 10)] == ["", "Of the 10 milestones, 3"]
+    assert [score(steps=n, claimed_steps=3).waiting[:23] for n in (9, 10)] == ["", "3 milestones that were "]
 
 
 def test_the_scale_turns_at_the_thresholds_of_the_place():
