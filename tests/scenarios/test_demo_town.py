@@ -23,6 +23,7 @@ from tequio.portal.models import CommitmentTally
 from tequio.portal.vocab import DEMO_TOWN
 from tequio.tracking.formats.models import FilledFormat, ObservationWindow
 from tequio.tracking.models import Assessment, Evidence, Period
+from tequio.tracking.queries import late_milestones
 
 pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 TOUR = "/inicio/recorrido/"
@@ -130,7 +131,24 @@ def test_its_plan_is_running_and_each_role_can_follow_its_tour(sunday: datetime)
     late = read_page("/").xpath("//svg//a[@class='some-late' or @class='most-late']")
     assert [one.xpath("string(text)") for one in late] == ["Otros"], "no real state is late for it, nor the country"
     assert "todo lo que pasa en él son inventados" in read_band("/ejemplo/")
-    assert "lo que dicen los documentos" in read_band("/nl/")
+    assert "incluyen muestras inventadas" in read_band("/")
+
+
+def test_real_plans_are_never_late_and_each_band_says_what_is_invented() -> None:
+    demo.load_plans(say_nothing)  # all that there is while the rest is being built
+
+    late = late_milestones(at=clock.now()).values_list("commitment__plan__jurisdiction__slug", flat=True)
+    assert set(late) == {DEMO_TOWN}
+    axis = Commitment.objects.filter(plan__jurisdiction__slug="gto").earliest("pk")
+    for path, words in {
+        "/nl/": "solo están dos compromisos",
+        "/mx/": "solo está el compromiso 13",
+        axis.get_absolute_url(): "no da plazos",
+        "/nl/cobertura/": "incluyen muestras inventadas",
+        "/mx/observatorio/": "gobiernos y sus resultados son inventados",
+    }.items():
+        assert words in read_band(path)
+        assert words in read_page(path).xpath("string(//meta[@property='og:description']/@content)")
 
 
 @pytest.mark.soak

@@ -255,6 +255,9 @@ def _tell_plans(passwords: Mapping[str, str], progress: Progress) -> None:
             commitment = teller_of(plan, told_commitment, chief, at).write_commitment()
             done += 1
             progress(_("Plans") + f": {commitment.title}", done, total)
+        # A real plan must not read as late while the rest is built. Told again in its turn, the line changes nothing.
+        if closings := [line for line in story["story"] if line[2] == "reporting_closed"]:
+            enact_story_line(closings[0], Living(plan, [], {"coordination": chief}))
 
 
 def _tell_stories(progress: Progress) -> None:

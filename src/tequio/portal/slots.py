@@ -23,7 +23,7 @@ from tequio.portal.policies import can_change_cover
 from tequio.portal.queries.covers import find_cover, show_cover_files
 from tequio.portal.queries.findable import findable_places
 from tequio.portal.queries.tour import has_town, list_real_places
-from tequio.portal.vocab import DEMO_TOWN
+from tequio.portal.vocab import DEMO_RETOLD, DEMO_TOWN
 from tequio.web import large, page, process
 from tequio.web.navigation import MAIN_ENTRIES, SITE, MenuEntry, find_entry
 
@@ -87,20 +87,29 @@ def describe_header(request: HttpRequest) -> dict[str, Any]:
 
 
 def describe_demo(request: HttpRequest) -> dict[str, Any]:
-    """Give the demo's band what is true of this place, and its front page the way to the town and to the others."""
+    """Give the demo's band what is true of this page, and its front page the way to the town and to the others."""
     if not has_town():
         return {}
-    place, tour = getattr(request, "jurisdiction", None), (_("Take the tour"), address_of("portal:tour"))
-    if place is None:
-        says = _("Not an official page. Villa Ejemplo is invented; real plans follow their documents, save samples.")
-    elif place.slug == DEMO_TOWN:
-        says = _("This town and all that happens in it are invented.")
-    else:
-        says = _(
-            "Not an official page: it retells this government's documents. What is marked as a sample is invented."
-        )
-    town_url = address_of("portal:place", DEMO_TOWN)
+    tour, town_url = (_("Take the tour"), address_of("portal:tour")), address_of("portal:place", DEMO_TOWN)
+    says = _say_what_is_invented(request)
     return {"demo": {"says": says, "tour": tour, "town_url": town_url, "real_places": list_real_places}}
+
+
+def _say_what_is_invented(request: HttpRequest) -> str:
+    """Vouch only for the pages that retell a real plan: on any other, a sample may be part of a total."""
+    slug, match = getattr(getattr(request, "jurisdiction", None), "slug", ""), request.resolver_match
+    if slug == DEMO_TOWN:
+        return _("This town and all that happens in it are invented.")
+    if slug and match and match.namespace == "observatory":
+        return _("These governments and their results are invented, though the states are real. Do not quote them.")
+    retold = {
+        "gto": _("Not official. The plan comes from minutes that give no deadlines: those shown are invented."),
+        "mx": _("Not official. Of this plan, only commitment 13 is here, as its document tells it."),
+        "nl": _("Not official. Of this plan, only two commitments are here, as their documents tell them."),
+    }
+    if match and match.view_name in DEMO_RETOLD and slug in retold:
+        return retold[slug] + " " + _("The rest includes samples.")
+    return _("Not official. The figures and texts here include invented samples: do not quote them.")
 
 
 def footer(request: HttpRequest) -> list[tuple[Any, str]]:

@@ -64,3 +64,9 @@ COVERED = frozenset({"gathering", "consultation", "call", "appeal", "work"})
 COVER_BYTES = 11_000  # what such a page leaves of the 60 kB of a first visit
 
 DEMO_TOWN = "ejemplo"  # the address of the demo's invented municipality
+# The pages of the demo's real places that tell a plan as its documents do.
+DEMO_RETOLD = frozenset(
+    {"portal:place", "plans:sheet"}
+    | {f"tracking:{name}" for name in ("plans", "plan", "commitment", "milestone", "gantt")}
+    | {f"tracking:{name}_progress" for name in ("plan", "commitment")}
+)

@@ -22,6 +22,7 @@ from django.http import HttpRequest
 from django.templatetags.static import static
 from django.utils.encoding import escape_uri_path
 from django.utils.translation import get_language, to_locale
+from django.utils.translation import gettext as _
 
 from tequio.kit.language import find_language
 from tequio.web.language import keep_language
@@ -32,6 +33,7 @@ CARD = "tarjeta"
 TRACKERS = re.compile(r"utm_.*|fbclid|gclid|igshid")
 _WHENCE = re.compile(f"{TRACKERS.pattern}|next|de")
 _OWN = re.compile(r'<meta name="description"\s+content="([^"]*)">')
+_DEMO = re.compile(r'<span id="demo-says">([^<]*)</span>')
 _TITLE = re.compile(r"<title>(.*?)</title>", re.DOTALL)
 _OPENING = re.compile(r'<p class="(?:answer|lede)\b[^>]*>(.*?)</p>', re.DOTALL)
 _PARAGRAPH = re.compile(r"<p>(.*?)</p>", re.DOTALL)
@@ -81,6 +83,8 @@ def describe_page(request: HttpRequest, html: str, context: Mapping[str, Any]) -
     if len(description) > LONGEST:
         description = shorten(description, LONGEST, placeholder="…")
         description = _CUT_FIGURE.sub(" …", description)
+    if band := _DEMO.search(body):  # a shared link is read without the page
+        description = " ".join([_("Demonstration."), unescape(band[1]), description])
     plain, site = _write_address(request, context), str(settings.SITE_TITLE)
     if picture := context.get("share_picture"):
         picture, alt = keep_language(picture), description

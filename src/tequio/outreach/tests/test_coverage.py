@@ -59,7 +59,7 @@ def test_shows_where_it_is_known_to_have_reached(db: None) -> None:
         front = browse().get("/nl/difusion/").text
         assert "De 1 evento no se registró dónde fue." in front
         assert "Ha llegado al menos a 3 de los 51 municipios." in front
-        assert "De 7 ejemplares no se registró dónde se entregaron." in front
+        assert "De 7 ejemplares no se registró en qué municipio se entregaron." in front
         table = browse().get("/nl/cobertura.csv?reach=material").text
     assert page.partition("<figcaption")[0].count('<path class="nobody"') == 48
     assert f"/agregar/?gathering={met[1].pk}&amp;" in page
