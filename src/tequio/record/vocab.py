@@ -69,8 +69,8 @@ GAPS = {
     "evidence": Gap(
         _("details of the evidence"),
         _(
-            "Evidence: its title, its author, its licence and its date; files that are kept private; and what a "
-            "milestone said before its evidence was given back."
+            "Evidence: its title, its author, its licence and its date; the comment of whoever accepted it; files "
+            "that are kept private; and what a milestone said before its evidence was given back."
         ),
     ),
     "sources": Gap(

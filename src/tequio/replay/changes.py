@@ -45,6 +45,7 @@ _PAGES, _ANYTHING = "", ""  # the list in which pages are kept; the id of whatev
 _ID = re.compile(r"(?<=[:/])[0-9a-hjkmnp-tv-z]{10}(?=[-/\"]|$)")
 _WHO = re.compile(r'urn:tequio:[^:"]+:(?:jurisdiction|institution|office):\w+')  # nearly every entry names them
 _OF_THE_LOG = re.compile(r"/(registro|historial|bitacora|api|([\w-]+/)?que-cambio)/")
+_OF_VISITS = "/uso/"  # the monitor's own would change them at each look
 _MOST_LISTS, _MOST_LINES, _MOST_TOLD = 500, 5000, 5  # of a site; read of a page; told of a page
 _SHORT, _LONGEST = 25, 200  # letters: a short line is quoted with the one before it
 
@@ -156,7 +157,11 @@ class Changes:
     def _note_page(self, link: str) -> None:
         url = urldefrag(link).url
         path = url.removeprefix(self.site.url)
-        if path[:1] == path[-1:] == "/" and "?" not in path and not _OF_THE_LOG.match(path):
+        if (
+            path[:1] == path[-1:] == "/"
+            and "?" not in path
+            and not (_OF_THE_LOG.match(path) or path.endswith(_OF_VISITS))
+        ):
             self._base.execute("INSERT OR IGNORE INTO seen (place, key, turn) VALUES (?, ?, 0)", [_PAGES, url])
 
     def _compare_page(self, url: str) -> None:

@@ -41,7 +41,7 @@ def write_report(findings: Sequence[Finding], tongue: Tongue) -> list[str]:
     points = list_points(findings)
     agreed = [one for one in findings if one.exit != FALSE and one.verdict not in (Word.NOT_PROVEN, Word.CHANGED)]
     unproven = [one for one in findings if one.exit != FALSE and one.verdict == Word.NOT_PROVEN]
-    changed = sorted(_join_repeated(one for one in findings if one.verdict == Word.CHANGED), key=lambda one: one.code)
+    changed = _list_changes(findings, points)
     unproven.sort(key=lambda one: one.exit != UNVERIFIABLE)
     rest = [one.line(tongue) for one in (*agreed, *unproven)]
     told = [sentence(_CHANGED, {"n": len(changed)}, tongue), *_write_points(changed, tongue)] if changed else []
@@ -51,6 +51,14 @@ def write_report(findings: Sequence[Finding], tongue: Tongue) -> list[str]:
 def list_points(findings: Iterable[Finding]) -> list[Finding]:
     """Return what is false, each change once and the worst first."""
     return sorted(_join_repeated(one for one in findings if one.exit == FALSE), key=_rank)
+
+
+def _list_changes(findings: Iterable[Finding], points: Sequence[Finding]) -> list[Finding]:
+    """Return what changed with no entry, each once, but for the things and pages that are accused already."""
+    accused = {one.values.get(name) for one in points for name in ("thing", "url")} - {None}
+    changed = (one for one in findings if one.verdict == Word.CHANGED)
+    others = (one for one in changed if not accused & {one.values.get("thing"), one.values["url"]})
+    return sorted(_join_repeated(others), key=lambda one: one.code)
 
 
 def _judge(findings: Sequence[Finding], points: Sequence[Finding], tongue: Tongue) -> str:

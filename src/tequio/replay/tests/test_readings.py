@@ -7,7 +7,10 @@ from datetime import date, timedelta
 
 import pytest
 
+from tequio.kit.tongue import ENGLISH
 from tequio.replay.readings import compare_lines, is_same, mark_text, read_page, read_row
+from tequio.replay.report import write_report
+from tequio.tlog.finding import Finding, Word, otherwise
 from tests.chance import dice
 
 DAY = date(2027, 1, 5)
@@ -68,3 +71,21 @@ def test_any_line_that_is_changed_added_or_cut_is_found():
         was, now = ([mark_text(one, DAY) for one in text] for text in (lines, other))
 
         assert bool(list(compare_lines(was, now, 0))) == (lines != other)
+
+
+def test_a_report_tells_a_change_once_and_not_beside_its_accusation():
+    def changed(code, **values):
+        return Finding(Word.CHANGED, code, "%(now)s %(url)s", values)
+
+    report = write_report(
+        [
+            otherwise("text", "%(url)s", thing="urn:a", url="/a/"),
+            changed("changed", thing="urn:a", now="Acusado", url="/api/"),
+            changed("changed-page", now="Acusado", url="/a/"),
+            *(changed("changed-page", now="Otro lema", url=url) for url in ("/b/", "/c/")),
+        ],
+        ENGLISH,
+    )
+
+    assert report[2].startswith("1 thing changed with no entry")
+    assert [" ".join(one.split()) for one in report[3:]] == ["CHANGED Otro lema /b/"]
