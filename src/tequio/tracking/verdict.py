@@ -348,7 +348,7 @@ class Case:
         if self.code == Outcome.NOT_BEGUN:
             return ngettext("it has one milestone", "it has %(all)s milestones", self.steps) % counts
         if not self._is_reported:
-            return _("nobody has reported on it")
+            return _("this site has no report on its milestones") if self.until else _("nobody has reported on it")
         if not self.kept:
             far = ngettext(
                 "its only milestone is not verified", "none of its %(all)s milestones is verified", self.steps
