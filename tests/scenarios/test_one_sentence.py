@@ -159,7 +159,7 @@ def test_a_place_counts_all_its_plans_on_its_page_as_on_the_front_page(world: Si
 def test_a_plan_counts_its_steps_in_parts_that_add_up_as_its_chart_does(world: SimpleNamespace) -> None:
     url, said = world.plan.get_absolute_url(), ask_api("plans", world.plan)
     page = html.fromstring(Client().get(url).text)
-    places = read_shared(url, world.plan.urn) | {"download": read_table(world, "planes.csv")}
+    places = read_shared(url, world.plan.urn)
 
     assert squeeze(page.find_class("progress")[0].text_content()).startswith(
         "1 de 21 pasos verificados. Los demás: 1 atrasado y 19 que vencieron sin informe."

@@ -173,3 +173,7 @@ def test_no_later_year_says_that_a_past_plan_is_owed(world: SimpleNamespace, cli
     with clock.frozen(LATER):
         its_year = client.get("/nl/anuario/2023/").content.decode()
     assert ("sin informe" in its_year, "sin terminar" in its_year, "no se cumplía" in its_year) == (True, False, False)
+    assert ("Con información hasta el 15 de noviembre" in its_year, "compromisos cumplidos" in its_year) == (
+        True,
+        False,
+    )

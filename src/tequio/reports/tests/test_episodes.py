@@ -37,7 +37,7 @@ def find_own(finder: Any, world: SimpleNamespace, part: Any) -> Any:
 
 def test_its_outcome_its_phases_and_its_deliverables(world: SimpleNamespace) -> None:
     outcome = tell("final_outcome", world.of_lab)
-    assert (figures(outcome), rows(outcome)[1][1:]) == ("7 1 29% 14% 1 4", ("Limited", "Falta mucho."))
+    assert (figures(outcome), rows(outcome)[1][1:]) == ("7 1 14% 29% 1 4", ("Limited", "Falta mucho."))
     assert all(
         one in printed(tell("final_presentation", world.of_lab))
         for one in (world.lab.text, world.lab.lede, "Cultura, Unidad de Datos (")

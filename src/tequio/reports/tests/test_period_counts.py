@@ -126,7 +126,7 @@ def test_an_answer_is_in_time_on_its_last_day(world: SimpleNamespace, at: dateti
 
 
 def test_late_unreported_claimed_and_verified_steps_are_told_apart(world: SimpleNamespace) -> None:
-    assert count("plan_summary", world.of_plan) == "0 of 2 7% 14% 1 15 14% 29% 1 1 0% 0% 0 14"
+    assert count("plan_summary", world.of_plan) == "0 of 2 7% 14% 1 15 14% 29% 1 1 no data no data 0 14"
     assert count("plan_next", world.of_plan) == "15 1 2"
     assert supposing(world.moved, partial(count, "plan_next", world.of_lab), end=date(2023, 12, 1)) == "0 1 3"
     late = tell("place_late", world.of_lab)

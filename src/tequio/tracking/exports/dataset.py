@@ -36,7 +36,6 @@ _PLAN_FIELDS = (
     _ENDS,
     column("description", "text", "En pocas palabras", "In a few words"),
     UNTIL_FIELD,
-    SUMMARY_FIELD,
 )
 _COMMITMENT_FIELDS = (
     _COMMITMENT,
@@ -148,11 +147,9 @@ def _public_commitments(plan: ActionPlan) -> QuerySet[Commitment]:
     return plan.commitments.filter(state=State.PUBLISHED).order_by("order", "pk")
 
 
-def _read_plan(plan: ActionPlan, at: datetime) -> list[Record]:
-    told = {"reported_until": plan.reported_until, "summary": queries.glance_at_plans([plan], at=at)[0].score.summary}
-    return [
-        {"name": plan.name, "starts_on": plan.start, "ends_on": plan.ends_on, "description": plan.description, **told}
-    ]
+def _read_plan(plan: ActionPlan, _at: datetime) -> list[Record]:
+    days = {"starts_on": plan.start, "ends_on": plan.ends_on, "reported_until": plan.reported_until}
+    return [{"name": plan.name, "description": plan.description, **days}]
 
 
 def _read_commitments(plan: ActionPlan, at: datetime) -> Iterator[Record]:

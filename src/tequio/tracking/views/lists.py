@@ -37,7 +37,7 @@ _WORDS: dict[str, dict[str, Any]] = {
         "explanation": _(
             "Milestones past their last day and not reported as finished. The most recent deadline comes first."
         ),
-        "nothing": _("Nothing is overdue"),
+        "nothing": _("Nothing is known to be overdue"),
     },
     "overdue": {
         "title": _("What is past its original date"),

@@ -149,7 +149,9 @@ class Promises:
 
     @property
     def waiting(self) -> str:
-        """How many were only said to be kept."""
+        """How many were only said to be kept; of past plans, also up to when there is information."""
+        if self.score.until:
+            return self.score.waiting
         said = ngettext(
             "%(n)s is said to have been done by then, but had not been verified.",
             "%(n)s are said to have been done by then, but had not been verified.",

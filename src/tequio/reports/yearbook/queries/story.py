@@ -153,6 +153,8 @@ class Story:
         both = [replace(one, before=old.value) for one, old in zip(now, then, strict=True)] if then else now
         if self.is_empty:
             return [one for one in both if one.anchor == "atrasado" and self.promises.late]
+        if self.promises.score.until:  # what a past plan's reports do not tell is no zero
+            return [one for one in both if not one.value.startswith("0")]
         always = ("cumplido", "atrasado") if self.promises.lines else ()
         return [one for one in both if one.anchor in always or {one.value, one.before} - {"", "0"}]
 
@@ -186,11 +188,13 @@ class Story:
     @property
     def legend(self) -> list[tuple[str, str]]:
         """The looks of its threads, each with its words and how many have it."""
+        moved = sum(one.is_postponed for one in self.promises.due)
         counts = Counter(one.face for one in self.threads) + Counter(
             "late" for one in self.threads if one.is_reported_late
         )
         words = {**WORDS, "not-started": _("Not started or no report"), "late": _("Overdue")}
-        return [(face, f"{words[face]}: {counts[face]:,}") for face in words if counts[face]]
+        found = [(face, f"{words[face]}: {counts[face]:,}") for face in words if counts[face]]
+        return found + [("", _("Of all these, moved to a later date: %(n)s") % {"n": f"{moved:,}"})] * bool(moved)
 
     def _count_figures(self) -> list[Figure]:
         promises, happenings = self.promises, self.happenings
