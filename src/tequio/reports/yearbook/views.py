@@ -28,12 +28,13 @@ def year(request: Request, number: str) -> HttpResponse:
 
 @require_safe
 def download_year(request: Request, number: str) -> HttpResponse:
-    """Hand over all that a year's figures count."""
-    return hand_over("csv", f"anuario-{number}", exports.FIELDS, exports.list_rows(_find_story(request, number)))
+    """Hand over all that a year's figures count; as in every file, also of the parts that the place does without."""
+    rows = exports.list_rows(_find_story(request, number, with_unused=True))
+    return hand_over("csv", f"anuario-{number}", exports.FIELDS, rows)
 
 
-def _find_story(request: Request, number: str) -> Story:
-    story = queries.tell_year(request.jurisdiction, int(number), at=clock.now())
+def _find_story(request: Request, number: str, *, with_unused: bool = False) -> Story:
+    story = queries.tell_year(request.jurisdiction, int(number), at=clock.now(), with_unused=with_unused)
     if story is None:
         raise Http404
     return story

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass
 from datetime import date, datetime, time, timedelta
 from zoneinfo import ZoneInfo
@@ -104,23 +104,24 @@ class Happenings:
         return Happenings(plans, met, sat, asked, talk, opened, self.least)
 
 
-def read_happenings(place: Jurisdiction, first: date, last: date) -> Happenings:
+def read_happenings(place: Jurisdiction, first: date, last: date, *, with_unused: bool = False) -> Happenings:
     """Read what happened from one day to another, in the same queries however much it is."""
+    keep: Callable[[list[Happening]], list[Happening]] = list if with_unused else keep_used
+
+    def keep_in_order(found: Iterable[Happening]) -> list[Happening]:
+        return keep(sorted(found, key=lambda one: (one.on, one.title)))
+
     zone, least = ZoneInfo(place.time_zone), gatherings.find_least(place)
     span = (datetime.combine(first, time.min, zone), datetime.combine(last, time.max, zone))
     return Happenings(
-        plans=_keep_in_order(_read_plans(place, span)),
-        gatherings=_keep_in_order(_read_gatherings(place, first, last, least)),
-        sessions=_keep_in_order(one for one in _read_sessions(place, span) if first <= one.on <= last),
-        consultations=_keep_in_order(_read_consultations(place, first, last)),
-        talk=keep_used(sorted(_read_talk(place, span), key=lambda one: (not one.is_bad, -one.count, one.title))),
-        datasets=_keep_in_order(_read_datasets(place, span)),
+        plans=keep_in_order(_read_plans(place, span)),
+        gatherings=keep_in_order(_read_gatherings(place, first, last, least)),
+        sessions=keep_in_order(one for one in _read_sessions(place, span) if first <= one.on <= last),
+        consultations=keep_in_order(_read_consultations(place, first, last)),
+        talk=keep(sorted(_read_talk(place, span), key=lambda one: (not one.is_bad, -one.count, one.title))),
+        datasets=keep_in_order(_read_datasets(place, span)),
         least=least,
     )
-
-
-def _keep_in_order(found: Iterable[Happening]) -> list[Happening]:
-    return keep_used(sorted(found, key=lambda one: (one.on, one.title)))
 
 
 def _read_plans(place: Jurisdiction, span: tuple[datetime, datetime]) -> Iterable[Happening]:

@@ -223,13 +223,13 @@ class Story:
         ]
 
 
-def tell_year(place: Jurisdiction, year: int, *, at: datetime) -> Story | None:
+def tell_year(place: Jurisdiction, year: int, *, at: datetime, with_unused: bool = False) -> Story | None:
     """Tell a year beside the one before, in a fixed number of queries; None of one that has not begun."""
     today = place.day_of(at)
     if not FIRST_YEAR <= year <= today.year:
         return None
     past = read_promises(place, at=at)
-    happenings = read_happenings(place, date(year - 1, 1, 1), min(date(year, 12, 31), today))
+    happenings = read_happenings(place, date(year - 1, 1, 1), min(date(year, 12, 31), today), with_unused=with_unused)
     before, story = (_write_story(place, past, happenings, one, today) for one in (year - 1, year))
     return replace(story, before=None if before.is_empty or year == FIRST_YEAR else before, milestones=past.milestones)
 
