@@ -349,7 +349,9 @@ class Case:
             return ngettext("it has one milestone", "it has %(all)s milestones", self.steps) % counts
         if not self._is_reported:
             return _("this site has no report on its milestones") if self.until else _("nobody has reported on it")
-        if not self.kept:
+        if not self.kept and self.until:
+            far = _("none of its milestones has been verified on this site")
+        elif not self.kept:
             far = ngettext(
                 "its only milestone is not verified", "none of its %(all)s milestones is verified", self.steps
             )
@@ -373,7 +375,7 @@ class Case:
 
     def _say_the_rest(self) -> str:
         """Say the one thing more that the headline needs: what is late, else what waits for its review."""
-        if self.steps == 1:
+        if self.steps == 1 or (self.code == Outcome.CLAIMED and not self.kept):
             return ""
         if self.code == Outcome.LATE and (late := self.late - self.unreported):
             return ngettext("and %(n)s is overdue", "and %(n)s are overdue", late) % {"n": late}

@@ -57,6 +57,13 @@ SAID = [
         "1 of 2 milestones is verified and 1 awaits verification.",
     ),
     (
+        case(CLAIM, CLAIM, end=PAST, until=TODAY),
+        "Se reporta como terminado; falta verificarlo. Debía terminar en diciembre de 2020; "
+        "en este sitio no se ha verificado ninguno de sus pasos.",
+        "It is reported as finished; it has yet to be verified. It was due in December 2020; "
+        "none of its milestones has been verified on this site.",
+    ),
+    (
         case(KEPT, KEPT, GIVEN_UP, end=PAST),
         "No se cumplió. Debía terminar en diciembre de 2020; se verificaron 2 de 3 pasos.",
         "It was not completed. It was due in December 2020; 2 of 3 milestones were verified.",
