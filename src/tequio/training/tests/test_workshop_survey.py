@@ -97,7 +97,7 @@ def test_the_demo_tells_it_and_a_certificate_that_visitors_can_try(db: None, at:
     world = classroom(at)
     arrange_tables(workshop=world.classroom, **world.by)
     table = catalogue.REQUESTS.replace("fecha", "fecha_recepcion").replace("sexo", "municipio")
-    catalogue.published(world, at, table, title="Solicitudes de información, 2021 a 2023")
+    catalogue.published(world, at, table, title="Solicitudes de información, 2021 a 2023 (cifras inventadas)")
 
     for _day, _who, what, told in json.loads((ROOT / "demo/classroom/nuevo-leon.json").read_bytes()):
         TELLERS[what](world, told, world.by)
