@@ -93,14 +93,14 @@ def urn(kind: str, id: str) -> str:
     return str(Urn(site(), kind, id))
 
 
-def resolve(urns: Iterable[str]) -> dict[str, Resolved]:
+def resolve(urns: Iterable[str], *, with_unused: bool = False) -> dict[str, Resolved]:
     """Say what public things some urns stand for; unknown or private ones are left out."""
     wanted = set(urns)
     found = {one: Resolved(_("The public log"), reverse("record:log")) for one in wanted if f":{LOG}:" in one}
     for answer in resolvers.ask(wanted):
         found.update(answer)
     # What a place did in a part that it does without keeps its name, and has no page.
-    return {one: said if leads_on(said.url) else replace(said, url="") for one, said in found.items()}
+    return {one: said if with_unused or leads_on(said.url) else replace(said, url="") for one, said in found.items()}
 
 
 def recall(urns: Iterable[str]) -> dict[str, Resolved]:

@@ -174,7 +174,7 @@ def _read_talk(place: Jurisdiction, span: tuple[datetime, datetime]) -> Iterable
         said[thing, year] += 1
         is_waiting = answered_at is None or place.day_of(answered_at) > until
         overdue[thing, year] += bool(due_on and due_on < until and is_waiting)
-    things = record.resolve({thing for thing, _year in said})
+    things = record.resolve({thing for thing, _year in said}, with_unused=True)
     for (thing, year), count in said.items():
         late, about = overdue[thing, year], things.get(thing)
         words = ngettext("%(n)s question or comment", "%(n)s questions and comments", count) % {"n": f"{count:,}"}
