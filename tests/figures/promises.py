@@ -17,6 +17,7 @@ PARTS = {
     "late": "atrasado",
     "late_unreported": "…venci… sin informe",
     "open": "pendiente… sin atraso",
+    "not_due": "que aún no vence… ni tiene… informe",
     "unreported": "sin informe",
 }
 
@@ -102,7 +103,7 @@ def judge_step(row, on, *, is_past_plan=False):
     if row["status"] in FINISHED:
         part = "verified" if row["status"] == "finished" else "claimed"
     elif not row["is_confirmed"]:
-        part = "late_unreported" if days else "unreported"
+        part = "late_unreported" if days else "unreported" if is_past_plan else "not_due"
     else:
         part = "late" if days else "incomplete" if row["status"] == "incomplete" else "open"
     return row | {"days_late": days, "part": part}
@@ -157,7 +158,7 @@ def tell_steps(steps):
     """Yield the phrases that count some milestones in parts that add up."""
     total, parts = len(steps), Counter(one["part"] for one in steps)
     kept, late, silent = parts["verified"], parts["late"], parts["late_unreported"]
-    if parts["unreported"] == total:
+    if parts["unreported"] + parts["not_due"] == total:
         yield f"{total:,} paso… sin informe"
     else:
         yield from (f"{kept:,} de {total:,} paso…verific", f"{total:,} pasos. Verificados: {kept:,}")
@@ -166,6 +167,15 @@ def tell_steps(steps):
     yield from (f"{parts[name]:,} {words}" for name, words in PARTS.items() if parts[name])
     yield from (f"{late:,} paso… atrasado", f"{silent:,} paso… sin informe", f"{silent:,} … su fecha, sin informe")
     yield f"{sum(map(lacks_evidence, steps)):,} paso… sin evidencia"
+
+
+def tell_course(steps, today):
+    """Yield how many milestones were due, how many of those are finished, and how many others."""
+    due = [one for one in steps if (one["ends_on"] or "9") <= today]
+    ended = [one["status"] for one in due or steps if one["status"] in FINISHED]
+    yield from (f"terminarse {len(due):,} paso", f"; {len(ended):,} … terminado")
+    yield f"{ended.count('finished'):,} de ellos verificado"
+    yield f"{sum(one['status'] in FINISHED for one in steps) - len(ended):,} que aún no vencía"
 
 
 def tell_commitment(promise):
@@ -204,7 +214,7 @@ def tell_score(promises):
     for holds, phrase in (
         (kept == total, "sus {} compromisos están cumplidos"),
         (claimed == total, "sus {} compromisos se reportan"),
-        (unknown == total, "Ningún informe dice… sus {} compromisos"),
+        (unknown == total, "no tiene informes que digan si sus {} compromisos"),
         (not kept, "Ninguno de sus {} compromisos"),
         (silent == total, "En los {}, algún paso"),
     ):

@@ -104,10 +104,10 @@ def _sum_turnouts(place: Jurisdiction) -> Sequence[tuple[Any, Any]]:
     """Add up only what each call tells, so that the sums tell nothing more."""
     rows = _find_turnouts(place)
     figures: list[tuple[Any, Any]] = [
-        (write_part(sum(one.call.is_concluded for one in rows), len(rows)), _("Consultations with results")),
+        (write_part(sum(one.call.is_concluded for one in rows), len(rows)), _("Consultations with results so far")),
     ]
     if any(one.call.questionnaire_id for one in rows):
-        figures.append((write_amount(add_people(rows)), _("Answers to all of them")))
+        figures.append((write_amount(add_people(rows)), _("Answers to questionnaires; proposals are not counted")))
     if (share := bound_rate(rows)) and share.if_narrow:
         figures.append((percent(share), _("Response rate, where it is known")))
     return figures

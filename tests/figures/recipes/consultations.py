@@ -104,7 +104,7 @@ def tell_turnouts(page, data):
     rows = _find_turnouts(page, data)
     asked = [one for one in rows if one["responses_low"]]
     concluded = {one["urn"] for one in data.api("consultations", state="concluded")}
-    yield f"{sum(one['consultation'] in concluded for one in rows)} de {len(rows)} Consultas con resultados"
+    yield f"{sum(one['consultation'] in concluded for one in rows)} de {len(rows)} Consultas que ya tienen resultados"
     for row in rows:
         yield from (Near(row["title"], one) for one in _tell_others(data, row["consultation"]))
         yield from [Near(row["title"], f"invitadas: {int(row['invited']):,}")] if row["invited"] else ()
@@ -114,7 +114,7 @@ def tell_turnouts(page, data):
         yield from [Near(row["title"], f"Tasa de respuesta: {_write_rate([row])}")] if row["invited"] else ()
     if asked:
         ends = zip(*(_read_ends(one, "responses") for one in asked), strict=True)
-        yield f"{write_ends(*map(sum, ends))} Respuestas entre todas"
+        yield f"{write_ends(*map(sum, ends))} Respuestas a cuestionarios"
     if rated := [one for one in asked if one["invited"] and one["responses"]]:
         yield f"{_write_rate(rated)} Tasa de respuesta, donde se conoce"
 

@@ -10,7 +10,15 @@ from fractions import Fraction
 from zoneinfo import ZoneInfo
 
 from tests.figures.institutions import list_owed, list_stakes, tell_arrears, tell_institution
-from tests.figures.promises import FINISHED, lacks_evidence, list_promises, list_steps, tell_steps, write_delay
+from tests.figures.promises import (
+    FINISHED,
+    lacks_evidence,
+    list_promises,
+    list_steps,
+    tell_course,
+    tell_steps,
+    write_delay,
+)
 from tests.figures.site import Label, Near, NotOpen, days_between, figures_of, percent
 
 
@@ -67,9 +75,7 @@ def draw_course(page, data):
         reported.append(min(today, find_end(data, promise, step)))
         if step["status"] == "finished":
             verified.append(min(today, max(reported[-1], find_day(data, promise, step["since"]))))
-    ahead = sum(one["status"] in FINISHED and not (one["ends_on"] or "9") <= today for one in steps)
-    yield from (f"terminarse {sum(day <= today for day in due):,} paso", f"; {len(reported):,} … terminado")
-    yield from (f"{len(verified):,} de ellos", f"({ahead:,} aún no venc")
+    yield from tell_course(steps, today)
     yield f"{len(due):,} prometido…, {len(reported):,} reportado…, {len(verified):,} verificado"
     lines = {"prometidos": due, "reportados": reported, "verificados": verified}
     for day in {today, max([today, *due]), *map(_end_month, [*due, *reported, *verified])}:

@@ -6,7 +6,7 @@ import re
 from collections import Counter, defaultdict
 from fractions import Fraction
 
-from tests.figures.promises import FINISHED, judge_step, list_steps, tell_steps
+from tests.figures.promises import FINISHED, judge_step, list_steps, tell_course, tell_steps
 from tests.figures.recipes.plans import name_parts, of_page, read_own, round_up, split_whole
 from tests.figures.site import Label, Near, NotOpen, days_between, figures_of, percent
 
@@ -112,8 +112,7 @@ def trace_course(steps, today, data):
     due = [one["ends_on"] for one in steps if one["ends_on"]]
     ended = [min(today, find_end(one)) for one in steps if one["status"] in FINISHED]
     kept = [min(today, max(find_end(one), accepted[one["urn"]])) for one in steps if one["status"] == "finished"]
-    yield from (f"terminarse {sum(one <= today for one in due)} paso", f"{len(ended)} se reporta")
-    yield from (f"{len(kept)} de ellos verificado", f"{len(kept)} está… terminado… y verificado")
+    yield from tell_course(steps, today)
     yield from (f"{len(due)} prometido", f"{len(ended)} reportado", f"{len(kept)} verificado")
     moved = sum(one["first_ends_on"] not in (None, one["ends_on"]) for one in steps)
     yield from (f"{moved} paso… de fecha", f"{len(steps) - len(due)} paso… no tiene")

@@ -57,7 +57,7 @@ def test_shows_where_it_is_known_to_have_reached(db: None) -> None:
     with clock.frozen(AT):
         page = browse(world.coordination).get("/nl/cobertura/").text
         front = browse().get("/nl/difusion/").text
-        assert "De 1 evento no se registró dónde fue." in front
+        assert "De 1 evento no se registró en qué zona fue." in front
         assert "Ha llegado al menos a 3 de los 51 municipios." in front
         assert "De 7 ejemplares no se registró en qué municipio se entregaron." in front
         table = browse().get("/nl/cobertura.csv?reach=material").text
@@ -77,7 +77,7 @@ def test_blames_no_area_for_events_whose_place_nobody_noted(db: None) -> None:
         page, told = browse().get("/nl/cobertura/").text, browse().get("/nl/cobertura.json").text
 
     assert "No hay registro de a qué municipios llegó." in page
-    assert "De 3 eventos no se registró dónde fueron." in page
+    assert "De 3 eventos no se registró en qué zona fueron." in page
     assert "Sin visita registrada: <strong>51</strong>" in page
     assert not any(one in page + told for one in ("Nadie ha ido", "Nobody has gone", " 0 de los", "incomplete"))
     assert told.count('"unplaced_events": 3') == 51

@@ -47,8 +47,8 @@ class Sums:
     @property
     def unknown_in_words(self) -> str:
         said = ngettext(
-            "%(n)s is of a past plan, and no report says whether it was completed.",
-            "%(n)s are of past plans, and no report says whether they were completed.",
+            "%(n)s is of a past plan, and this site has no report of whether it was completed.",
+            "%(n)s are of past plans, and this site has no report of whether they were completed.",
             self.unknown,
         )
         return said % {"n": f"{self.unknown:,}"} if self.unknown else ""

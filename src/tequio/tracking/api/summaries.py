@@ -32,7 +32,7 @@ class SummaryOut(Schema):
     reported_until: date | None = Field(description="The last day of information, if it is all of past plans")
     milestones: dict[str, int] = Field(
         description="Its milestones, each counted once: verified, claimed, incomplete, late, late_unreported, "
-        "open (reported and in time) or unreported (and not late)"
+        "open (reported and in time), not_due (in time, with no report) or unreported (of a past plan)"
     )
 
 

@@ -141,6 +141,7 @@ class MilestoneSearch(TextSearch):
         asked = data.get("plan", "")
         if asked and all(one.public_id != asked for one in shown):
             shown += plans.filter(public_id=asked)
+        self.has_past_plan = any(one.reported_until for one in shown)
         named = [(one.public_id, one.name) for one in shown]
         self.fields["plan"].choices = [("", _("Every plan")), *named]  # type: ignore[attr-defined]
         meant = Q(institution=OuterRef("pk")) | Q(institution__merged_into=OuterRef("pk"))

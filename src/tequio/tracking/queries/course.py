@@ -13,7 +13,7 @@ from django.utils.safestring import SafeString, mark_safe
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, npgettext
 
-from tequio.kit.days import write_digits
+from tequio.kit.days import write_day, write_digits
 from tequio.plans.models import ActionPlan
 from tequio.plans.vocab import State
 from tequio.tracking.curve import SERIES, Curve, draw_curve
@@ -29,6 +29,7 @@ class Course:
     undated: int
     moved: int
     ahead: int = 0  # reported as finished, and not among those that were due
+    ahead_verified: int = 0
 
     @property
     def is_empty(self) -> bool:
@@ -38,27 +39,23 @@ class Course:
     @cached_property
     def finding(self) -> str:
         """What the drawing shows, in one sentence."""
-        due, reported = self.curve.count_on(self.curve.today).promised, len(self.curve.reported)
-        promise = ngettext("By today %(n)s milestone was due", "By today %(n)s milestones were due", due)
-        done = ngettext("%(n)s is reported as finished", "%(n)s are reported as finished", reported)
-        if self.plan.reported_until:
-            promise = ngettext(
-                "By the last report %(n)s milestone was due", "By the last report %(n)s milestones were due", due
-            )
-        if (verified := len(self.curve.verified)) and verified == reported:
-            done = ngettext("%(n)s is finished and verified", "%(n)s are finished and verified", reported)
-        elif verified:
-            done += ngettext(", %(verified)s of them verified", ", %(verified)s of them verified", verified)
-        first = promise % {"n": f"{due:,}"} if due else _("No milestone is due yet")
-        second = (
-            done % {"n": f"{reported:,}", "verified": f"{verified:,}"}
-            if reported
-            else _("none is reported as finished")
+        due, until = self.curve.count_on(self.curve.today).promised, self.plan.reported_until
+        if until:
+            promise = ngettext("By %(day)s, %(n)s milestone was due", "By %(day)s, %(n)s milestones were due", due)
+            promise = promise if due else _("By %(day)s, no milestone was due yet")
+        else:
+            promise = ngettext("By today %(n)s milestone was due", "By today %(n)s milestones were due", due)
+            promise = promise if due else _("No milestone is due yet")
+        first = promise % {"n": f"{due:,}", "day": write_day(self.curve.today)}
+        ahead, ahead_verified = (self.ahead, self.ahead_verified) if due else (0, 0)
+        done = _say_finished(len(self.curve.reported) - ahead, len(self.curve.verified) - ahead_verified)
+        nothing = _("on this site none is reported as finished") if until else _("none is reported as finished")
+        early = ngettext(
+            "Apart from those, %(n)s that was not due yet is reported as finished",
+            "Apart from those, %(n)s that were not due yet are reported as finished",
+            ahead,
         )
-        if due and self.ahead:  # or they would read as a part of those that were due
-            early = ngettext("(%(n)s was not due yet)", "(%(n)s were not due yet)", self.ahead)
-            second += " " + early % {"n": f"{self.ahead:,}"}
-        return f"{first}; {second}"
+        return ". ".join([f"{first}; {done or nothing}"] + [early % {"n": f"{ahead:,}"}] * bool(ahead))
 
     @property
     def words(self) -> dict[str, str]:
@@ -92,9 +89,18 @@ class Course:
         return format_html_join("", '<tr><th scope="row">{}</th><td>{}</td><td>{}</td><td>{}</td></tr>', rows)
 
 
+def _say_finished(reported: int, verified: int) -> str:
+    said = ngettext("%(n)s is reported as finished", "%(n)s are reported as finished", reported)
+    if verified == reported:
+        said = ngettext("%(n)s is finished and verified", "%(n)s are finished and verified", reported)
+    elif verified:
+        said += ngettext(", %(verified)s of them verified", ", %(verified)s of them verified", verified)
+    return said % {"n": f"{reported:,}", "verified": f"{verified:,}"} if reported else ""
+
+
 def name_last_day(plan: ActionPlan) -> str:
     """Name the day up to which the drawings of a plan go."""
-    return _("Last report") if plan.reported_until else _("Today")
+    return _("Last information") if plan.reported_until else _("Today")
 
 
 def course_of(plan: ActionPlan, *, at: datetime) -> Course:
@@ -116,5 +122,5 @@ def trace_course(plan: ActionPlan, verdicts: Iterable[Verdict], *, at: datetime)
         today=today,
     )
     moved = sum(step.first_end.last != step.end.last for step in steps if step.end and step.first_end)
-    ahead = sum(not step.end or step.end.last > today for step, _day in ended)
-    return Course(plan, curve, undated=len(steps) - len(curve.promised), moved=moved, ahead=ahead)
+    ahead = [step.is_kept for step, _day in ended if not step.end or step.end.last > today]
+    return Course(plan, curve, len(steps) - len(curve.promised), moved, ahead=len(ahead), ahead_verified=sum(ahead))

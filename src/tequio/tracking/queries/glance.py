@@ -77,8 +77,8 @@ class Score:
             )
         elif self.unknown == self.count:
             said = ngettext(
-                "No report says whether its only commitment was completed.",
-                "No report says whether its %(all)s commitments were completed.",
+                "This site has no report of whether its only commitment was completed.",
+                "This site has no report of whether its %(all)s commitments were completed.",
                 self.count,
             )
         elif self.unreported or self.unknown or self.until:

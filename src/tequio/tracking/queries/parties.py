@@ -38,7 +38,13 @@ class Workload:
     @property
     def step_count(self) -> StepCount:
         return count_parts(
-            find_part(row.status, is_claim=row.is_claim, is_reported=row.is_confirmed, is_late=row.is_late)
+            find_part(
+                row.status,
+                is_claim=row.is_claim,
+                is_reported=row.is_confirmed,
+                is_late=row.is_late,
+                is_of_past_plan=bool(row.milestone.commitment.plan.reported_until),
+            )
             for row in self.rows
         )
 

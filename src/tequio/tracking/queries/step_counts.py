@@ -27,6 +27,7 @@ OTHERS = {
         "%(n)s past its date with no report", "%(n)s past their date with no report", "count"
     ),
     "open": ngettext_lazy("%(n)s pending, not overdue", "%(n)s pending, not overdue", "count"),
+    "not_due": ngettext_lazy("%(n)s neither due nor reported on yet", "%(n)s neither due nor reported on yet", "count"),
     "unreported": ngettext_lazy("%(n)s with no report", "%(n)s with no report", "count"),
 }
 # By whose days a commitment's delay counts, and whether nobody reported on that.
@@ -50,12 +51,12 @@ DELAYS = {
 }
 
 
-def find_part(status: str, *, is_claim: bool, is_reported: bool, is_late: bool) -> str:
+def find_part(status: str, *, is_claim: bool, is_reported: bool, is_late: bool, is_of_past_plan: bool) -> str:
     """Return the one part in which a milestone is counted. Late is whatever the lists of late ones hold."""
     if status == Status.FINISHED:
         return "claimed" if is_claim else VERIFIED
     if not is_reported:
-        return "late_unreported" if is_late else "unreported"
+        return "late_unreported" if is_late else "unreported" if is_of_past_plan else "not_due"
     if is_late:
         return "late"
     return "incomplete" if status == Status.INCOMPLETE else "open"
@@ -82,7 +83,7 @@ class StepCount:
 
     @property
     def is_unknown(self) -> bool:
-        return self.parts["unreported"] == self.total
+        return self.parts["unreported"] + self.parts["not_due"] == self.total
 
     @property
     def others(self) -> str:
@@ -100,7 +101,7 @@ class StepCount:
         return {
             "verified": share[VERIFIED],
             "reported": share[VERIFIED] + share["claimed"],
-            "unknown": share["unreported"] + share["late_unreported"],
+            "unknown": share["unreported"] + share["not_due"] + share["late_unreported"],
         }
 
     def __str__(self) -> str:

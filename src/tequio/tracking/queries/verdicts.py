@@ -104,7 +104,11 @@ class Verdict(Case):
         """In which part of a count each of its steps stands."""
         return [
             find_part(
-                one.status, is_claim=one.is_claim, is_reported=one.is_reported, is_late=one.days_late(self.on) > 0
+                one.status,
+                is_claim=one.is_claim,
+                is_reported=one.is_reported,
+                is_late=one.days_late(self.on) > 0,
+                is_of_past_plan=bool(self.until),
             )
             for one in self.parts
         ]

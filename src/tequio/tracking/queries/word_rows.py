@@ -112,7 +112,13 @@ class Tally:
     @cached_property
     def step_count(self) -> StepCount:
         return count_parts(
-            find_part(one.status, is_claim=one.is_claim, is_reported=not one.is_silent, is_late=one.days_late > 0)
+            find_part(
+                one.status,
+                is_claim=one.is_claim,
+                is_reported=not one.is_silent,
+                is_late=one.days_late > 0,
+                is_of_past_plan=bool(one.commitment.plan.reported_until),
+            )
             for one in self.steps
         )
 

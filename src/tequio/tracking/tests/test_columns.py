@@ -127,7 +127,7 @@ def test_the_official_form_and_the_summary_say_how_it_goes(story, at):
     *_head, figures, heading, late = slots.progress_blocks(story.lab, at)
     assert figures.text == (
         "1 of 7 milestones verified. The rest: 1 reported as finished, not verified, 1 past its date with no report,"
-        " 2 pending, not overdue and 2 with no report."
+        " 2 pending, not overdue and 2 neither due nor reported on yet."
     )
     assert heading.text == "Past its date, no report:"
     assert late == slots.Items((story.silent.title,))

@@ -87,7 +87,10 @@ def test_counts_a_step_as_reported_on_its_day_and_as_verified_when_its_evidence_
     assert (course.curve.reported, course.curve.verified) == ([that_day.date()], [later.date()])
     assert (course.curve.promised, course.undated) == (sorted(filter(None, ends)), ends.count(None))
     with translation.override("es"):
-        said = f"Hasta hoy debían terminarse {due} pasos; 1 está terminado y verificado"
-        assert course.finding == f"{said} (1 aún no vencía)"
+        assert course.finding == (
+            f"Hasta hoy debían terminarse {due} pasos; ninguno se reporta como terminado. "
+            "Aparte de esos, se reporta terminado 1 que aún no vencía"
+        )
         Milestone.objects.filter(pk=leaf.pk).update(end=that_day.date(), precision="day")
-        assert queries.course_of(world.plan, at=later).finding == said.replace(str(due), str(due + 1), 1)
+        said = f"Hasta hoy debían terminarse {due + 1} pasos; 1 está terminado y verificado"
+        assert queries.course_of(world.plan, at=later).finding == said

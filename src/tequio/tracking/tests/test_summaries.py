@@ -138,7 +138,7 @@ def test_an_institution_answers_for_its_steps_and_those_that_it_took(story, at):
     assert (
         " ".join(own.detail.split())
         == "The rest: 1 reported as finished, not verified, 1 running overdue, 1 past its date with no report,"
-        " 1 pending, not overdue and 2 with no report."
+        " 1 pending, not overdue and 2 neither due nor reported on yet."
     )
     assert_has(found[society.pk], steps=[], detail="It takes part in 2 commitments.", dye="")
     assert_has(found[foreign.pk], headline="It is responsible for one milestone, which is verified.", dye="accepted")

@@ -51,7 +51,9 @@ _WORDS: dict[str, dict[str, Any]] = {
         "title": _("What has no evidence"),
         "explanation": _("Milestones without any evidence. The earliest deadline comes first."),
         "nothing": _("Every milestone has evidence"),
-        "counted": ngettext_lazy("%(n)d milestone has no evidence.", "%(n)d milestones have no evidence.", "n"),
+        "counted": ngettext_lazy(
+            "%(n)d milestone has no evidence on this site.", "%(n)d milestones have no evidence on this site.", "n"
+        ),
     },
 }
 
@@ -145,6 +147,7 @@ def _show_list(request: Request, kind: str, found: QuerySet[Milestone]) -> HttpR
         csv_url=csv_address(request),
         here=reverse(f"tracking:{kind}", args=[request.jurisdiction.slug]) + _search_query(request),
         tabs=_name_lists(request),
+        has_past_plan=search.has_past_plan and kind != "unproven",
         **_WORDS[kind] | {"counted": counted},
     )
 

@@ -52,6 +52,7 @@ class Promises:
     lines: Sequence[Line]
     older: Sequence[Line]
     missed: Mapping[int, Sequence[date]]  # by milestone, the days that passed before they were moved
+    has_kept_before: bool = False
 
     @cached_property
     def score(self) -> Score:
@@ -106,7 +107,7 @@ class Promises:
         """How many were kept."""
         count, kept = self.score.count, self.score.kept
         if not count:
-            return _("No commitment was scheduled for this year.")
+            return _("This site has no commitment of this year.")
         if not kept and (self.score.unknown or self.score.until):
             return self.score.headline
         if kept == count:
@@ -182,7 +183,7 @@ def judge_year(past: History, year: int, today: date) -> Promises:
         elif not then.is_kept and not then.until:  # of a past plan, nothing is known to be owed
             older.append(Line(then, past.today[key]))
     missed = {key: _list_missed_days(past.milestones[key], moves) for key, moves in past.moves.items()}
-    return Promises(year, until, lines, older, missed)
+    return Promises(year, until, lines, older, missed, any(one.is_kept for one in before.values()))
 
 
 def _list_missed_days(leaf: Milestone, moves: Sequence[Move]) -> list[date]:

@@ -118,9 +118,11 @@ class Story:
     def answer(self) -> tuple[str, str, str]:
         """How many were kept, were late and were only said to be done; of the running year, as they are today."""
         promises, score = self.promises, self.promises.score
+        before = _("Those completed in earlier years are not counted.") if promises.has_kept_before else ""
         if self.is_running:
-            return score.headline if score.count else promises.headline, promises.running_lateness, score.waiting
-        return promises.headline, promises.lateness, promises.waiting
+            headline = score.headline if score.count else promises.headline
+            return headline, promises.running_lateness, f"{score.waiting} {before}".strip()
+        return promises.headline, promises.lateness, f"{promises.waiting} {before}".strip()
 
     @property
     def debt(self) -> str:
