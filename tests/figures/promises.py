@@ -159,7 +159,7 @@ def tell_steps(steps):
     total, parts = len(steps), Counter(one["part"] for one in steps)
     kept, late, silent = parts["verified"], parts["late"], parts["late_unreported"]
     if parts["unreported"] + parts["not_due"] == total:
-        yield f"{total:,} paso… sin informe"
+        yield from (f"{total:,} paso… sin informe", f"{total:,} pasos, de los que este sitio no tiene informes")
     else:
         yield from (f"{kept:,} de {total:,} paso…verific", f"{total:,} pasos. Verificados: {kept:,}")
     if kept in (0, total):
@@ -176,6 +176,7 @@ def tell_course(steps, today):
     yield from (f"terminarse {len(due):,} paso", f"; {len(ended):,} … terminado")
     yield f"{ended.count('finished'):,} de ellos verificado"
     yield f"{sum(one['status'] in FINISHED for one in steps) - len(ended):,} que aún no vencía"
+    yield f"no tiene informe… de {sum(one['part'] == 'unreported' for one in due):,}"
 
 
 def tell_commitment(promise):

@@ -79,6 +79,10 @@ def test_silence_adds_no_delay_and_a_reported_delay_stays_as_it_was(world: Simpl
     body = world.liaison.office.institution
     assert {one.days_late for one in words_of([body], at=LATER)[body.pk].late} <= {late.delay}
     assert list_reminders(world) == []
+    unknown = sum(not row.is_confirmed and row.milestone.ends_on <= UNTIL for row in rows if row.milestone.ends_on)
+    finding = tracking.course_of(world.plan, at=LATER).finding
+    assert finding.startswith("Al 15 de noviembre de 2024 debían terminarse")
+    assert f"Este sitio no tiene informes de {unknown}" in finding
     assert sum(one.late for one in tally.catch_up(LATER)) == 1
     with clock.frozen(LATER):
         assert named(look(world, pages=100)) == []

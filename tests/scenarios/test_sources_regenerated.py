@@ -114,7 +114,8 @@ def test_the_fact_sheet_and_the_summary_of_004() -> None:
     ]
     assert summary.count("\f") == 1
     assert " ".join(made.summary.split()) in " ".join(summary.split())
-    assert verdicts_of([made], at=clock.now())[made.pk].sentence in " ".join(summary.split())
+    verdict = verdicts_of([made], at=clock.now())[made.pk]
+    assert f"{verdict.summary} {verdict.who_answers}" in " ".join(summary.split())
 
     values = {"contribution": made.contribution.replace("120", "135")}
     by = {"actor": world.coordination, "at": AT}

@@ -70,13 +70,13 @@ def world(db: None, at: datetime) -> Iterator[SimpleNamespace]:
 
 
 def hear_news(w: SimpleNamespace, at: datetime) -> list[list[str]]:
-    """Send what is due soon after an instant, and return the lines that each citizen got."""
+    """Send what is due soon after an instant, and return the lines of news that each citizen got."""
     mail.outbox.clear()
     with clock.frozen(at + timedelta(minutes=30)):
         tell_readers.call()
         worker.drain()
     texts = ("\n".join(str(one.body) for one in mail.outbox if one.to == [reader]) for reader in w.readers)
-    return [[line for line in text.splitlines() if line.startswith("· ")] for text in texts]
+    return [[line for line in text.splitlines() if line.startswith("· ") and " — " in line] for text in texts]
 
 
 def live_next_day(w: SimpleNamespace, at: datetime) -> None:

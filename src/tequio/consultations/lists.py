@@ -103,13 +103,19 @@ def _find_turnouts(place: Jurisdiction, *, is_internal: bool = False, text: str 
 def _sum_turnouts(place: Jurisdiction) -> Sequence[tuple[Any, Any]]:
     """Add up only what each call tells, so that the sums tell nothing more."""
     rows = _find_turnouts(place)
-    figures: list[tuple[Any, Any]] = [
-        (write_part(sum(one.call.is_concluded for one in rows), len(rows)), _("Consultations with results so far")),
-    ]
+    today = place.day_of(clock.now())
+    closed = [one.call.is_concluded for one in rows if one.call.is_concluded or one.call.closes_on < today]
+    figures: list[tuple[Any, Any]] = []
+    if closed:
+        figures.append((write_part(sum(closed), len(closed)), _("Closed consultations with results")))
+    if len(closed) < len(rows):
+        figures.append((len(rows) - len(closed), _("Consultations that have not closed")))
     if any(one.call.questionnaire_id for one in rows):
         figures.append((write_amount(add_people(rows)), _("Answers to questionnaires; proposals are not counted")))
     if (share := bound_rate(rows)) and share.if_narrow:
-        figures.append((percent(share), _("Response rate, where it is known")))
+        growing = _("Response rate so far, where it is known: answers are still coming")
+        said = growing if any(one.is_growing for one in rows) else _("Response rate, where it is known")
+        figures.append((percent(share), said))
     return figures
 
 

@@ -276,7 +276,7 @@ class Case:
     @property
     def headline(self) -> str:
         if self.is_unknown:
-            return _("No report says whether it was completed.")
+            return _("This site has no record of whether it was completed.")
         if self.until and self.code not in (*DONE, Outcome.FAILED, Outcome.NO_STEPS):
             return _("At its last report it was not completed.")
         if not self.is_late_unreported:

@@ -103,8 +103,10 @@ def _tell_needs(results):
 def tell_turnouts(page, data):
     rows = _find_turnouts(page, data)
     asked = [one for one in rows if one["responses_low"]]
-    concluded = {one["urn"] for one in data.api("consultations", state="concluded")}
-    yield f"{sum(one['consultation'] in concluded for one in rows)} de {len(rows)} Consultas que ya tienen resultados"
+    calls = [one for one in data.api("consultations") if one["urn"] in {row["consultation"] for row in rows}]
+    closed = [one["state"] for one in calls if one["state"] == "concluded" or one["closes_on"] < str(data.today)]
+    yield f"{closed.count('concluded')} de {len(closed)} Consultas cerradas con resultados"
+    yield f"{len(calls) - len(closed)} Consultas que aún no cierran"
     for row in rows:
         yield from (Near(row["title"], one) for one in _tell_others(data, row["consultation"]))
         yield from [Near(row["title"], f"invitadas: {int(row['invited']):,}")] if row["invited"] else ()
@@ -116,7 +118,7 @@ def tell_turnouts(page, data):
         ends = zip(*(_read_ends(one, "responses") for one in asked), strict=True)
         yield f"{write_ends(*map(sum, ends))} Respuestas a cuestionarios"
     if rated := [one for one in asked if one["invited"] and one["responses"]]:
-        yield f"{_write_rate(rated)} Tasa de respuesta, donde se conoce"
+        yield f"{_write_rate(rated)} Tasa de respuesta… donde se conoce"
 
 
 @figures_of("consultations:unanswered", "consultations:consultation")

@@ -30,6 +30,7 @@ class Course:
     moved: int
     ahead: int = 0  # reported as finished, and not among those that were due
     ahead_verified: int = 0
+    unknown: int = 0  # were due, in a past plan, and nobody reported on them
 
     @property
     def is_empty(self) -> bool:
@@ -55,7 +56,9 @@ class Course:
             "Apart from those, %(n)s that were not due yet are reported as finished",
             ahead,
         )
-        return ". ".join([f"{first}; {done or nothing}"] + [early % {"n": f"{ahead:,}"}] * bool(ahead))
+        silent = ngettext("This site has no report of %(n)s", "This site has no reports of %(n)s", self.unknown)
+        rest = [said % {"n": f"{count:,}"} for said, count in ((silent, self.unknown), (early, ahead)) if count]
+        return ". ".join([f"{first}; {done or nothing}", *rest])
 
     @property
     def words(self) -> dict[str, str]:
@@ -123,4 +126,5 @@ def trace_course(plan: ActionPlan, verdicts: Iterable[Verdict], *, at: datetime)
     )
     moved = sum(step.first_end.last != step.end.last for step in steps if step.end and step.first_end)
     ahead = [step.is_kept for step, _day in ended if not step.end or step.end.last > today]
-    return Course(plan, curve, len(steps) - len(curve.promised), moved, ahead=len(ahead), ahead_verified=sum(ahead))
+    unknown = sum(step.is_unknown and step.end.last <= today for step in steps if step.end)
+    return Course(plan, curve, len(steps) - len(curve.promised), moved, len(ahead), sum(ahead), unknown)

@@ -175,8 +175,12 @@ class Word(Tally):
         if self.has_ended:
             return _("While it existed: %(count)s.") % {"count": self.in_short}
         if self.step_count.is_unknown:
-            return _("It is responsible for %(count)s.") % {"count": self.in_short}
-        if kept == count:
+            said = ngettext(
+                "It is responsible for one milestone, of which this site has no report.",
+                "It is responsible for %(all)s milestones, of which this site has no report.",
+                count,
+            )
+        elif kept == count:
             said = ngettext(
                 "It is responsible for one milestone, which is verified.",
                 "It is responsible for %(all)s milestones, all verified.",
