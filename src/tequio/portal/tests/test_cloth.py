@@ -69,7 +69,7 @@ def test_the_front_page_says_one_number_and_shows_the_most_delayed_first(world: 
     assert days == ["1,593 días", "1,138 días", "104 días", "1 día"]
     assert "¿Qué te prometieron?" in text
     assert 'action="/buscar/"' in html
-    assert re.search(r'href="/atrasados.xlsx"[^>]*>Todo lo que pasó su fecha, en Excel', html)
+    assert re.search(r'href="/atrasados.xlsx"[^>]*>Lo que ya venció, en Excel', html)
 
 
 @pytest.mark.slow
