@@ -79,6 +79,7 @@ class Standing:
     evidence: Sequence[Showing] = ()
     due: date | None = None
     notes: Sequence[Any] = ()
+    reported_until: date | None = None  # the last day of information, if all plans of the place are past ones
 
     @property
     def is_met(self) -> bool:

@@ -15,7 +15,6 @@ from tequio.plans.queries.amendments import (
     public_amendments,
     write_caveat,
 )
-from tequio.plans.queries.arrival import find_last_reported
 from tequio.plans.queries.belonging import list_reported_on, urns_within
 from tequio.plans.queries.brought import BroughtQuestion, imported_formats
 from tequio.plans.queries.cited import CitedVersion, list_cited_versions

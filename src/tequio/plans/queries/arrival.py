@@ -8,7 +8,6 @@ from uuid import UUID
 
 from tequio.kit.ids import made_at
 from tequio.kit.when import When
-from tequio.people.models import Jurisdiction
 from tequio.plans.events import PlanPublished
 from tequio.plans.models import ActionPlan, Milestone
 from tequio.plans.vocab import PublicationKind, State
@@ -29,13 +28,6 @@ def is_past_plan(plan: ActionPlan, *, at: datetime) -> bool:
             if entry.stated and entry.stated.data.get("number") == first.number:
                 came_at = made_at(UUID(str(entry.stated.id)))
     return max(ends) < plan.jurisdiction.day_of(came_at)
-
-
-def find_last_reported(place: Jurisdiction) -> date | None:
-    """Return the last day that a place has information of, if each of its public plans has such a day."""
-    plans = ActionPlan.objects.filter(jurisdiction=place, state=State.PUBLISHED)
-    days = list(plans.values_list("reported_until", flat=True))
-    return max(filter(None, days)) if days and all(days) else None
 
 
 def _list_ends(plan: ActionPlan) -> list[date]:

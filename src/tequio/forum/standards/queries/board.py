@@ -13,14 +13,13 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from tequio.forum.standards.vocab import LIGHTS
-from tequio.kit.cache import cached, cached_each
+from tequio.kit.cache import cached_each
 from tequio.kit.event import json_value
 from tequio.kit.part import keep_used, list_off
 from tequio.kit.requirement import WARNING_DAYS, Light, Requirement, Showing, Standing, standings
 from tequio.kit.text import natural
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Level
-from tequio.plans.queries import find_last_reported
 from tequio.record import queries as record
 from tequio.web.templatetags.tequio import day
 
@@ -120,13 +119,14 @@ def judge_requirements(place: Jurisdiction, today: date) -> list[Standing]:
         list_off(place.unused_parts),
         _("This government does not use the part of the site that would prove it."),
     )
+    judged = [one for answer in cached_each(standings, place, today) for one in answer]
     found = [
         Standing(asked, Light.UNKNOWN, elsewhere) if asked.parts and off.issuperset(asked.parts) else one
-        for answer in cached_each(standings, place, today)
-        for one in answer
+        for one in judged
         if not ((asked := one.requirement).is_local and place.level == Level.COUNTRY)
     ]
-    if (until := cached(find_last_reported, place)) and until < today:
+    until = next((one.reported_until for one in judged if one.reported_until), None)
+    if until and until < today:
         says = _("This site only has information up to %(day)s.") % {"day": day(until)}
         found = [
             replace(one, due=None) if one.is_met else Standing(one.requirement, Light.UNKNOWN, says) for one in found

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from datetime import date
 
 from tequio.kit.cache import cached, copy_as_cached
@@ -14,4 +15,5 @@ from tequio.reports.proofs.queries.cycle import read_cycle
 def read_standings(place: Jurisdiction, today: date) -> list[Standing]:
     """Say how a place stands with all that no room below proves alone."""
     cycle = copy_as_cached(cached(read_cycle, place, today))
-    return [*publishing.judge_cycle(cycle), *cached(cocreation.judge_cycle, cycle), *monitoring.judge_cycle(cycle)]
+    found = [*publishing.judge_cycle(cycle), *cached(cocreation.judge_cycle, cycle), *monitoring.judge_cycle(cycle)]
+    return [replace(one, reported_until=cycle.reported_until) for one in found]

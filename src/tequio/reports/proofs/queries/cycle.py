@@ -23,6 +23,7 @@ from tequio.plans.queries import public_reviews, review_address, review_title
 from tequio.plans.vocab import PublicationKind, State
 from tequio.record import queries as record
 from tequio.reports.proofs.vocab import COCREATING, CYCLE_MONTHS
+from tequio.tracking.queries import find_until
 
 _DAY = timedelta(days=1)
 
@@ -51,6 +52,7 @@ class Cycle:
     is_under_way: bool
     draft: str
     openings: Sequence[Opening]
+    reported_until: date | None = None
 
     def show_plan(self) -> list[Showing]:
         """Show the newest plan, if there is one."""
@@ -82,7 +84,9 @@ def read_cycle(place: Jurisdiction, today: date) -> Cycle:
         is_under_way, found = True, [*later, *map(show_review, drafts)]
     draft = _find_plan(drafts[-1]).urn if drafts else ""
     found.sort(key=lambda one: (one.shown.on, one.announced_on or date.max, one.shown.url))
-    return Cycle(place, today, plan, published, is_under_way, draft, found)
+    return Cycle(
+        place, today, plan, published, is_under_way, draft, found, find_until(one.reported_until for one in plans)
+    )
 
 
 def find_last_day(plan: ActionPlan, published_on: date, today: date) -> date | None:
