@@ -144,6 +144,8 @@ def test_real_plans_are_never_late_and_each_band_says_what_is_invented() -> None
         "/nl/": "solo están dos compromisos",
         "/mx/": "solo está el compromiso 13",
         axis.get_absolute_url(): "no da plazos",
+        "/gto/sin-evidencia/": "no da plazos",
+        "/nl/talleres/": "La asistencia es inventada",
         "/nl/cobertura/": "incluyen muestras inventadas",
         "/mx/observatorio/": "gobiernos y sus resultados son inventados",
     }.items():

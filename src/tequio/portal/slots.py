@@ -102,12 +102,14 @@ def _say_what_is_invented(request: HttpRequest) -> str:
         return _("This town and all that happens in it are invented.")
     if slug and match and match.namespace == "observatory":
         return _("These governments and their results are invented, though the states are real. Do not quote them.")
+    if slug == "nl" and match and match.view_name == "training:workshops":
+        return _("Not official. Attendance is invented for all but one of these workshops: do not quote it.")
     retold = {
         "gto": _("Not official. The plan comes from minutes that give no deadlines: those shown are invented."),
         "mx": _("Not official. Of this plan, only commitment 13 is here, as its document tells it."),
         "nl": _("Not official. Of this plan, only two commitments are here, as their documents tell them."),
     }
-    if match and match.view_name in DEMO_RETOLD and slug in retold:
+    if match and slug in retold and (match.view_name in DEMO_RETOLD or (slug, match.namespace) == ("gto", "tracking")):
         return retold[slug] + " " + _("The rest includes samples.")
     return _("Not official. The figures and texts here include invented samples: do not quote them.")
 

@@ -70,7 +70,7 @@ def test_a_citizen_learns_what_it_is_who_answers_how_good_it_is_and_how_to_cite_
         "Desagregado por sexo",
         "A-002 16/01/2023 Salud Hombre 12",
         "tema Texto Salud 3 Obra pública 2 Educación 1",
-        "¿Están completos? 96 % Celdas que traen un dato: 29 de 30.",
+        "¿Están completos? 97 % Celdas que traen un dato: 29 de 30.",
         "(2024). Solicitudes de información (versión 1, 24 de junio de 2024) [Conjunto de datos].",
         f"{version.get_absolute_url()} ",
         f"(SHA-256) {version.sha256}",

@@ -36,7 +36,7 @@ def _count_agreements(place: Jurisdiction) -> Sequence[tuple[int, Any]]:
         done=Count("pk", filter=Q(state=AgreementState.FULFILLED)),
     )
     words = {"open": _("Agreements that are open"), "late": _("Of those, overdue"), "done": _("Agreements fulfilled")}
-    return [(counted[name], said) for name, said in words.items()]
+    return [(counted[name], said) for name, said in words.items() if any(counted.values())]
 
 
 def _link_responsible(agreement: Any) -> Link | str:

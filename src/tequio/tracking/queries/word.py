@@ -164,7 +164,8 @@ def _assign_steps(
     for action, step in _read_owed_steps(commitments, at):
         key = step.commitment.pk
         nearest: Sequence[Any] = nearest_parties(named, (step.pk, key, action))
-        yield step, {*nearest, *joined.get(step.pk, ())} or leads.get(key, set())
+        bodies = {*nearest, *joined.get(step.pk, ())} or leads.get(key, set())
+        yield step._replace(is_shared=True) if len(bodies) > 1 else step, bodies
 
 
 def _read_owed_steps(commitments: Mapping[int, Commitment], at: datetime) -> Iterator[tuple[int | None, OwedStep]]:

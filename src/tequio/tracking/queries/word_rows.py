@@ -34,6 +34,7 @@ class OwedStep(NamedTuple):
     ends_on: date | None
     days_late: int
     is_silent: bool = False  # nobody has reported on it
+    is_shared: bool = False  # somebody else answers for it too
     inherited: Turn | None = None
     left_late: Turn | None = None  # then it stands as on that day, whatever the successor did
 
@@ -117,7 +118,7 @@ class Tally:
                 is_claim=one.is_claim,
                 is_reported=not one.is_silent,
                 is_late=one.days_late > 0,
-                is_of_past_plan=bool(one.commitment.plan.reported_until),
+                is_of_past_plan=one.is_silent and bool(one.commitment.plan.reported_until),
             )
             for one in self.steps
         )
@@ -227,7 +228,9 @@ class Word(Tally):
             return (
                 _("That delay counts against whoever was responsible then.") if self.arrears else self._say_its_part()
             )
-        return f"{self._say_what_lacks()} {self.arrears_in_words}".strip()
+        is_shared = all(one.is_shared and not one.inherited for one in self.steps)
+        shared = _("It shares that responsibility with others.") if is_shared else ""
+        return " ".join(filter(None, [self._say_what_lacks(), shared, self.arrears_in_words]))
 
     def _say_what_lacks(self) -> str:
         return (

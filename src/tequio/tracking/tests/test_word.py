@@ -118,6 +118,17 @@ def test_has_a_sentence_for_each_way_in_which_steps_stand(steps: str, said: str)
     assert f"{word.headline} {word.detail}".split() == said.split()
 
 
+def test_says_where_all_its_steps_are_shared(world: SimpleNamespace, at: datetime) -> None:
+    def is_told() -> bool:
+        culture = world.institutions.culture
+        return "responsabilidad compartida" in words_of([culture], at=at)[culture.pk].summary
+
+    assert not is_told()
+    for one in Commitment.objects.all():
+        one.shares.create(name="Otra", institution=world.institutions.monitoring).milestones.set(one.milestones.all())
+    assert is_told()
+
+
 def test_tells_honestly_of_a_body_that_only_takes_part_or_only_leads(world: SimpleNamespace) -> None:
     leading = Word(stakes=[Stake(commitment=world.lab, is_lead=True)])
 
