@@ -148,9 +148,7 @@ def test_delays_are_flagged_and_finished_waits_for_somebody_else(
         commitment = bring_in(world, visit, tmp_path)
         publish(world, commitment)
         diagnosis = leaf(commitment, "Diagnóstico")
-        assert "100" in visit(commitment.get_absolute_url()).locator(".progress").first.inner_text(), (
-            "nobody confirmed it"
-        )
+        assert "24 pasos, todos sin informe" in visit(commitment.get_absolute_url()).inner_text(".progress")
         report(world, visit, diagnosis, "in-progress", "Empezaron las entrevistas.")
     with clock.frozen(LAST_OF_JUNE):
         assert "Diagnóstico" not in late(visit)

@@ -9,6 +9,7 @@ reported, and 2 of the 5 of the second 51 %: nothing is verified until somebody 
 
 from __future__ import annotations
 
+import re
 from datetime import UTC, date, datetime
 from fractions import Fraction
 from types import SimpleNamespace
@@ -80,12 +81,12 @@ def test_weights_are_refused_above_a_hundred_and_progress_is_reported_before_it_
         write_the_tree(world, visit)
         publish(world)
         pieces = report(world, "1", 3)
-        assert figures(world, visit) == ("0 %", "35 %")
+        assert figures(world, visit) == {"reported, not verified": 35, "with no report": 65}
         pieces += report(world, "2", 2)
-        assert figures(world, visit) == ("0 %", "51 %")
+        assert figures(world, visit) == {"reported, not verified": 51, "with no report": 49}
         for piece in pieces:
             worlds.accept(piece, world.monitoring, AT)
-        assert figures(world, visit) == ("51 %", "51 %")
+        assert figures(world, visit) == {"verified": 51, "with no report": 49}
         anybody_computes_it_again(world, visit)
 
 
@@ -131,11 +132,12 @@ def report(world: SimpleNamespace, action: str, number: int) -> list[Any]:
     return pieces
 
 
-def figures(world: SimpleNamespace, visit: Visit) -> tuple[str, str]:
-    """Return what anybody reads: verified and reported."""
+def figures(world: SimpleNamespace, visit: Visit) -> dict[str, int]:
+    """Return the parts of the weighted progress, as anybody reads them."""
     page = visit(world.commitment.get_absolute_url(), language="en")
-    words = page.locator(".progress p").first.inner_text().replace("\N{NO-BREAK SPACE}", " ").split(" · ")
-    return words[0].removesuffix(" verified"), words[1].removesuffix(" reported")
+    page.get_by_role("link", name="See the weighted progress").click()
+    said = page.locator(".progress p").first.inner_text()
+    return {part.strip(): int(share) for share, part in re.findall(r"(\d+)\s% ([^·]+)", said)}
 
 
 def anybody_computes_it_again(world: SimpleNamespace, visit: Visit) -> None:
