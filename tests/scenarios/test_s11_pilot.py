@@ -118,7 +118,9 @@ def evaluate_by_five(world: SimpleNamespace) -> None:
         send(page, name=name, sector="civil-society")
     send(press(page, "Publicar"), findings="Sirve, si llega en papel.")
     public = read(world.open(world.pilot))
-    assert all(one in public for one in ("Gobierno 4.5", "Sociedad civil 2.5", "Academia 3.0"))
+    two = "(promedio de 2 calificaciones)"
+    for said in (f"Gobierno {two} 4.5", f"Sociedad civil {two} 2.5", "Academia (1 calificación) 3.0"):
+        assert said in public
 
 
 def hand_it_over(world: SimpleNamespace) -> None:

@@ -66,7 +66,7 @@ def test_comments_are_placed_counted_and_sorted_in_the_next_draft(reviews, at, c
     rewrite(hidden, answered_at=None)
     shown = client.get(guide.address("comments"), {"ver": "sin-respuesta"}).context
     assert [one.contribution for one in shown["rows"]] == [edited, orphan, whole]
-    assert [words[-2] for words, _url in shown["tabs"]] == list("53111")
+    assert [words[-2] for words, _url in shown["tabs"]] == list("43111")
     shown = client.get(guide.address("paragraph", reviews.anchors[2])).context
     assert [one.contribution for one in shown["rows"]] == [orphan]
     Thread.objects.update(purpose="talk")
