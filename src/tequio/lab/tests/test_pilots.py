@@ -191,7 +191,8 @@ def test_nothing_is_handed_over_before_three_sectors_evaluated_it():
             pilots.offer(world, AT)
         pilots.evaluate(world, AT, copied)
 
-    assert all(one in read(world.pilot) for one in ("Gobierno 5.0", "Sociedad civil 2.0", "Academia 3.0"))
+    for sector, mean in (("Gobierno", "5.0"), ("Sociedad civil", "2.0"), ("Academia", "3.0")):
+        assert f"{sector} (1 calificación) {mean}" in read(world.pilot)
     with pytest.raises(Denied, match="ya tiene su evaluación"):
         pilots.evaluate(world, AT)
     with pytest.raises(Refused):
