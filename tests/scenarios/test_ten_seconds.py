@@ -49,7 +49,7 @@ STATES: dict[Outcome, tuple[str, date, list[dict[str, Any]], str]] = {
         ENDLESS,
         PAST,
         [GOING | {"end": FAR, "first": PAST}, KEPT],
-        "Todavía no se cumple: sus fechas se aplazaron.",
+        "Todavía no se cumple: algún paso se aplazó.",
     ),
     Outcome.UNDER_WAY: (LONG, SOON, [KEPT, GOING, {}], "Todavía no se cumple, pero está en marcha."),
     Outcome.SILENT: (SHORT, SOON, [{}, {}], "No se sabe cómo va."),

@@ -28,7 +28,7 @@ HEADLINES = {
     Outcome.STUCK: gettext_lazy("Not completed yet: it is stuck."),
     Outcome.SILENT: gettext_lazy("Nobody knows how it is going."),
     Outcome.NO_STEPS: gettext_lazy("There is no way to tell whether it is being completed."),
-    Outcome.POSTPONED: gettext_lazy("Not completed yet: its dates were postponed."),
+    Outcome.POSTPONED: gettext_lazy("Not completed yet: a milestone was postponed."),
     Outcome.UNDER_WAY: gettext_lazy("Not completed yet, but under way."),
     Outcome.NOT_BEGUN: gettext_lazy("It has not begun yet."),
     Outcome.CLAIMED: gettext_lazy("It is reported as finished; it has yet to be verified."),

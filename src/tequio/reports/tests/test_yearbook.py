@@ -226,7 +226,7 @@ def test_an_empty_year_shows_only_what_is_still_late(world: SimpleNamespace) -> 
     page = read("/nl/anuario/2025/")
 
     assert page.xpath("//main//section/@id") == ["atrasado"]
-    assert "This site has no commitment of this year." in say(page)
+    assert "This site has no commitment of 2025." in say(page)
     meeting.report(meeting.session(world, on(2025, 12, 5), on=date(2025, 12, 1)), world, on(2025, 12, 5))
     assert "No milestone fell due In all of 2024: 0 of" in say(read("/nl/anuario/2025/"))
 

@@ -87,9 +87,9 @@ SAID = [
     ),
     (
         case(KEPT, replace(GOING, end=FAR, first_end=PAST), end=PAST),
-        "Todavía no se cumple: sus fechas se aplazaron. Debía terminar en diciembre de 2020 y ahora vence en "
+        "Todavía no se cumple: algún paso se aplazó. Debía terminar en diciembre de 2020 y ahora vence en "
         "diciembre de 2025; 1 de 2 pasos está verificado.",
-        "Not completed yet: its dates were postponed. It was due in December 2020, and is now due in December 2025; "
+        "Not completed yet: a milestone was postponed. It was due in December 2020, and is now due in December 2025; "
         "1 of 2 milestones is verified.",
     ),
     (

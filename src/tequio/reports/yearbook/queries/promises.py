@@ -107,7 +107,7 @@ class Promises:
         """How many were kept."""
         count, kept = self.score.count, self.score.kept
         if not count:
-            return _("This site has no commitment of this year.")
+            return _("This site has no commitment of %(year)s.") % {"year": self.year}
         if not kept and (self.score.unknown or self.score.until):
             return self.score.headline
         if kept == count:
