@@ -49,7 +49,7 @@ def test_where_there_are_several_one_chooses(world, client, at) -> None:
     assert world.lab.title in text
     assert "México" in text
     assert "No commitment has been published yet." in text
-    assert "Public record:" in text
+    assert "They can be checked against the history of changes" in text
 
 
 @pytest.mark.slow
@@ -66,7 +66,7 @@ def test_a_place_shows_its_plan_what_moved_what_is_late_and_how_to_take_part(wor
     )
     assert "Verified" in text
     assert "How to take part" in text
-    assert "Public record:" in text
+    assert "They can be checked against the history of changes" in text
     assert f"/nl/atrasados/?plan={world.plan.public_id}" in html
 
 

@@ -155,7 +155,7 @@ def test_keeping_quiet_ranks_worse_than_any_report(world: SimpleNamespace, at: d
 def test_hiding_a_late_end_does_not_improve_punctuality(world: SimpleNamespace, at: datetime) -> None:
     url = reverse("tracking:commitment_workload", args=["nl", world.lab.public_id, world.lab.slug])
     worlds.finish(worlds.milestone(world.lab, "Convenios"), world.liaison, world.coordination, at)
-    assert " 1/3 " in read(url)
+    assert " 1 de 3 " in read(url)
 
     worlds.finish(worlds.milestone(world.lab, "Reglas"), world.liaison, world.coordination, at)
-    assert " 1/3 " in read(url)
+    assert " 1 de 3 " in read(url)
