@@ -101,6 +101,7 @@ def test_a_file_that_the_dictionary_knows_is_among_its_tables() -> None:
     # What follows from the tables that are there, and the addresses that enlaces has.
     derived = {"alertas", "responsables", "ogp", "compromisos-por-grupo", "atrasados", "pasos-atrasados", "entregables"}
     derived |= {"datos/atrasados", "inventario-por-institucion", "anexo", "proyectos-del-nucleo", "sin-respuesta"}
+    derived |= {"anuario/<año>"}
     # They change without any fact, so the file that is kept would be stale, or hold words that were erased.
     moving = {"datos/uso", "tasas-de-respuesta", "cuestionarios/*/resultados", "citas"}
     moving |= {f"observatorio/{one}" for one in ("sitios", "cambios", "datos", "compromisos", "replicas")}

@@ -39,7 +39,7 @@ class SummaryOut(Schema):
 class CommitmentSummaryOut(SummaryOut):
     """How a commitment stands."""
 
-    outcome: Outcome = Field(description="Whether it was kept")
+    outcome: str = Field(description=f"Whether it was kept: {', '.join(Outcome.values)}")
     days_late: int = Field(description="Days since the first date that it missed")
     delay_of: str = Field(description="Whose date that is: milestone, or commitment; empty if it is not late")
 
