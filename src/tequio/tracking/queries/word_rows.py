@@ -34,9 +34,9 @@ class OwedStep(NamedTuple):
     ends_on: date | None
     days_late: int
     is_silent: bool = False  # nobody has reported on it
-    is_shared: bool = False  # somebody else answers for it too
     inherited: Turn | None = None
     left_late: Turn | None = None  # then it stands as on that day, whatever the successor did
+    is_shared: bool = False  # somebody else answers for it too
 
     @property
     def is_kept(self) -> bool:
