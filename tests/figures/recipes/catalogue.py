@@ -239,7 +239,7 @@ def explore_table(page, data):
 @figures_of("catalogue:row")
 def show_row(page, data):
     table, number = table_of(page, data), int(page.arguments["row"])
-    yield Label(rf"^Fila {number}\b")
+    yield Label(rf"(^|\. )Fila {number}\b(?! de )")
     yield f"Fila {number} de {len(table.rows):,}"
     yield from (getattr(one, "phrase", one) for one in say_cells(table, [table.rows[number - 1]]))
 

@@ -69,8 +69,8 @@ def count_country(page, data):
     for words, (least, most) in DELAYS.items():
         yield f"{words}… {sum(one['fate'] == 'late' and least <= int(one['days_late']) <= most for one in rows)}"
     for column in ("goals", "areas"):
-        for term in {term for one in rows for term in one[column].split("; ")}:
-            within = [one for one in rows if term in one[column].split("; ")]
+        for term in {term for one in rows for term in one[column].split("|")}:
+            within = [one for one in rows if term in one[column].split("|")]
             near = f"{term}. " if term.isdecimal() else ": "  # the file has an area's code, and the page its name
             yield from (*tell_sum(near, within), Near(near, f"… {len(within)}"))
     ties = Counter(one["relation"] for one in read_file(page, data, "replicas"))
@@ -89,6 +89,18 @@ def tell_commitments(page, data):
         yield Near("" if is_own else one["title"], f"fila {one['source_row']}")
         yield Near(one["title"], f"Fila: {one['source_row']}")
     yield Label(r"\b\d\d?\. [A-ZÁÉ]")  # a goal
+    yield Label(r"^Página \d+ de \d+$")
+
+
+@figures_of("observatory:ties")
+def count_ties(page, data):
+    ties = Counter(one["relation"] for one in read_file(page, data, "replicas"))
+    yield from (f"{ties['replicates']} Prácticas que replican", f"{ties['complements']} Prácticas que complementan")
+
+
+@figures_of("observatory:repeats")
+def skip_repeats(page, data):
+    yield NotOpen(r"en al menos \d+ planes", "It rests on how alike their words are; they are listed below it.")
 
 
 @figures_of("observatory:sources", "observatory:source")
