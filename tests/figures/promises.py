@@ -17,7 +17,7 @@ PARTS = {
     "late": "atrasado",
     "late_unreported": "…venci… sin informe",
     "open": "pendiente… sin atraso",
-    "not_due": "que aún no vence… ni tiene… informe",
+    "not_due": "que aún no vence",
     "unreported": "sin informe",
 }
 
@@ -191,7 +191,7 @@ def tell_commitment(promise):
     if promise.delay:
         whose = "paso" if promise.late else "compromiso"
         yield from (f"{whose}… lleva {promise.delay:,} día", f"{whose}… venció hace {promise.delay:,} día")
-    yield f"Responsables: … y {count_leads(promise) - 1} más"
+    yield f"Responsables: … y {count_leads(promise) - 1}"
     if promise.dropped:
         yield from (f"quitaron {promise.dropped} pasos", f"{promise.dropped_late} de ellos")
 
@@ -222,7 +222,7 @@ def tell_score(promises):
         if holds:
             yield phrase.format(f"{total:,}")
     yield from (f"{late:,} va… atrasado", f"En {silent:,}… algún paso venció sin informe")
-    yield from (f"{claimed:,} se reporta… terminado", f"{unknown:,} está… sin informe")
+    yield from (f"{claimed:,} se reporta… terminado", f"De {unknown:,} no hay informes aquí")
     yield f"otros {total - kept - claimed - unknown - late - silent:,} no"
     yield f"Falta verificar {sum(one['part'] == 'claimed' for one in list_steps(promises)):,} paso"
     yield tell_amended(promises)

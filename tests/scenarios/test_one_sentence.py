@@ -152,7 +152,7 @@ def test_a_place_counts_all_its_plans_on_its_page_as_on_the_front_page(world: Si
         "unreported": 2,
         "other": 0,
     }
-    assert said["summary"].endswith("2 están sin informe. Cifras al 12 de junio de 2025.")
+    assert said["summary"].endswith("De 2 no hay informes aquí. Cifras al 12 de junio de 2025.")
     assert list_lacking(said["summary"], places) == {}
 
 

@@ -100,6 +100,7 @@ def test_a_step_that_was_not_due_by_that_day_is_not_late(world: SimpleNamespace)
         front = Client().get("/?page=1").text
     assert "No consta <strong>ningún atraso</strong>." in front
     assert 'class="count">?<' in front
+    assert "de los planes pasados, no se sabe" in Client().get("/nl/atrasados/").text
 
 
 def test_the_coordination_sets_the_day_and_takes_it_off(world: SimpleNamespace) -> None:

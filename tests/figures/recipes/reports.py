@@ -28,7 +28,7 @@ def tell_answer(rows):
     older, unknown = count(rows, "earlier-commitment", *LATE), count(rows, "commitment", "unknown")
     yield from (f"{kept or claimed} de…{total} compromisos", f"sus {total} compromisos", f"los {total}")
     yield from (f"{late} cerr…el año con atraso", f"{late} va…atrasad", f"En {unreported}…venció sin informe")
-    yield from (f"{claimed} se report", f"{claimed} se dice", f"{unknown} no tiene…informe")
+    yield from (f"{claimed} se report", f"{claimed} se dice", f"De {unknown} no hay informes")
     yield f"otros {total - kept - claimed - late - unreported - unknown} no van"
     yield from (f"Con {older} más de años…: {late + unreported + older}", f"De años anteriores…: {older}")
     yield f"{count(rows, 'earlier-commitment') - older} compromiso…de años anteriores"
@@ -36,7 +36,7 @@ def tell_answer(rows):
 
 def tell_news(rows):
     failed = count(rows, "session", "no-quorum")
-    yield from (f"{count(rows, 'plan')} plan…de acción", f"Hubo {count(rows, 'gathering')} encuentro")
+    yield from (f"{count(rows, 'plan')} plan…de acción", f"Se registr… {count(rows, 'gathering')} encuentro")
     yield from (f"Hubo {count(rows, 'session') - failed} sesi", f"{failed} sesi…quórum")
     yield from (f"{count(rows, 'consultation')} consulta", f"{count(rows, 'dataset')} conjunto")
 
@@ -63,7 +63,7 @@ def tell_years(page, data):
 @figures_of("reports:years", "reports:year")
 def skip_caveats(page, data):
     yield NotOpen(
-        r"En \d+ compromisos? se quitaron|\d+ pasos? .*? esperan? ",
+        r"En \d+ compromisos? se quitaron|Falta verificar \d+ pasos?",
         "The year's table lacks it; the place's page has it.",
     )
 
@@ -75,7 +75,7 @@ def tell_year(page, data):
     yield from tell_answer(rows)
     for words, value in count_figures(rows, year).items():
         yield from (f"{value} {words}", f"{words}…{year - 1}: {before[words]}".replace("0 de 0", "0"))
-    yield f"No venció…{year - 1}: {before['pasos que vencían']}".replace("0 de 0", "0")
+    yield f"No venc…{year - 1}: {before['pasos que vencían']}".replace("0 de 0", "0")
     steps = Counter(one["standing"] for one in rows if one["kind"] == "milestone")
     yield from (f"Verificado: {steps['verified']}", f"sin revisar: {steps['claimed']}", f"Atrasado: {steps['late']}")
     yield f"se aplazaron: {steps['moved']}"
@@ -100,8 +100,13 @@ def tell_year(page, data):
 def tell_month(rows, name):
     yield from (Near(name, one) for one in (*tell_news(rows), f"Empez… {count(rows, 'commitment')} compromiso"))
     yield f"Vencía… {count(rows, 'milestone')} paso"
-    fates = {"verified": "verificad", "claimed": "por revisar", "late": "sigue", "late-unreported": "…pas…su fecha"}
-    for standing, words in (fates | {"moved": "…fecha", "open": "sin terminar", "unknown": "sin informe"}).items():
+    fates = {
+        "verified": "verificad",
+        "claimed": "por revisar",
+        "late": "con atraso",
+        "late-unreported": "…pas…su fecha",
+    }
+    for standing, words in (fates | {"moved": "aplazado", "open": "sin terminar", "unknown": "sin informe"}).items():
         yield f"{count(rows, 'milestone', standing)} {words}"
 
 
@@ -110,12 +115,14 @@ def read_issued(page, data):
     (row,) = (one for one in data.csv(f"/{page.place}/informes.csv") if one["report"].endswith(page.id))
     text = data.json(f"/{page.place}/informes/{page.id}/version/{page.arguments.get('number', row['version'])}.json")
     yield f"tenía {text['record_size']:,} anotaci"
+    yield Label(r"/talleres/\S+")  # an address
     for block in (one for part in text["parts"] for one in part["blocks"]):
+        yield from re.findall(r"^\d+ respuestas anónimas", block.get("text", ""))
         yield from (f"{value} {label}" for value, label in block.get("values", ()))
         yield from (Near(cells[0], cell) for cells in block.get("rows", ()) for cell in cells if isinstance(cell, str))
 
 
 @figures_of("reports:partnership_form")
 def skip_the_form(page, data):
-    yield Label(r"(Sección|fuente|secciones 1 y) \d|\b\d(\.\d)+\.? [¿A-Z]|acepta hasta 3")
+    yield Label(r"(Sección|Section|fuente|secciones 1 y) \d|\b\d(\.\d)+\.? [¿A-Z]|acepta hasta 3")
     yield NotOpen(r"con respuesta: \d+\. Por llenar: \d+|[\d,]+ de [\d,]+ caracteres", "They measure the form itself.")

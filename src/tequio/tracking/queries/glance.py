@@ -148,7 +148,7 @@ class Score:
             )
             found.append(said % {"n": f"{self.claimed:,}"})
         if 0 < self.unknown < self.count:
-            said = ngettext("%(n)s has no report.", "%(n)s have no report.", self.unknown)
+            said = _("Of %(n)s, there are no reports here.")
             found.append(said % {"n": f"{self.unknown:,}"})
         if self.unreported and (rest := self.count - self.kept - self.claimed - self.late - self.unknown):
             said = ngettext("The other one is not overdue.", "The other %(n)s are not overdue.", rest)
