@@ -165,4 +165,5 @@ def test_no_page_of_a_real_place_marks_anything_as_late_or_failed(
     assert {bool(re.search(r"de Muestra \(inventad", one)) for one in poor} == {True}
     assert marked - invented == {("tracking:assessments", "Sin evidencia disponible")}, "the Partnership's words for it"
     assert [one["kind"] for one in pages if re.search(r"Venció|Todavía no cumple|ligas no funciona", one["text"])] == []
-    assert [one["text"].endswith("nada está atrasado") for one in pages if one["kind"] == "tracking:late"] == [True] * 3
+    unknown = "No consta ningún atraso; de los planes pasados, no se sabe"
+    assert [one["text"].endswith(unknown) for one in pages if one["kind"] == "tracking:late"] == [True] * 3

@@ -78,4 +78,4 @@ def test_programs_read_who_was_heard_as_the_page_tells_it(world, at, client):
 def test_a_place_whose_calls_ask_nothing_has_no_zero_of_answers(here, at):
     worlds.published(here, at)
 
-    assert [figure for figure, _words in lists.TURNOUT.figures(here.jurisdiction)] == ["0 de 1"]
+    assert lists.TURNOUT.figures(here.jurisdiction) == [(1, "Consultas que aún no cierran")]

@@ -42,7 +42,7 @@ def test_answers_are_counted_a_step_behind_until_the_questionnaire_closes(here: 
     put(call, state="concluded", results=results)
     assert count()[:2] == (27, 10)
     worlds.published(here, at, invited=9)
-    assert [figure for figure, _words in lists.TURNOUT.figures(here.jurisdiction)] == ["1 de 2", "27", "68\xa0%"]
+    assert [figure for figure, _words in lists.TURNOUT.figures(here.jurisdiction)] == ["1 de 1", 1, "27", "68\xa0%"]
 
 
 def test_a_rate_is_of_the_calls_that_know_both_of_its_numbers() -> None:
