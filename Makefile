@@ -1,17 +1,19 @@
 # Tequio's commands. `make` lists them.
-# Debian's own Python where there is one: sites run on it, and it is a tenth faster than one that pyenv builds.
-PYTHON ?= $(shell /usr/bin/python3.11 -c "import ensurepip" 2>/dev/null && echo /usr/bin/python3.11 || echo python3)
+VERSION := $(shell cat .python-version)
+# By its real path: an environment made through a link may not find its library.
+PYTHON ?= $(shell python$(VERSION) -c "import ensurepip, os, sys; print(os.path.realpath(sys.executable))" 2>/dev/null || echo python3)
 VENV := .venv
 BIN := $(VENV)/bin
 STAMP := $(VENV)/.ready
 SITE_STAMP := $(VENV)/.site
+PYTHON_STAMP := $(VENV)/.python$(VERSION)
 # Python compiles what it imports, once: some shells forbid it to keep that, and every start would pay.
 KEEP_BYTECODE := PYTHONDONTWRITEBYTECODE=
-INSTALL := $(KEEP_BYTECODE) UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip install -q --python $(BIN)/python
+INSTALL := $(KEEP_BYTECODE) $(BIN)/uv pip install -q --python $(BIN)/python
 # The wheel of pip that Python brings, or Debian for it. It only fetches uv: to install it first would take longer than that.
 FIND_PIP := import ensurepip, glob, sysconfig; folders = sysconfig.get_config_var("WHEEL_PKG_DIR"), ensurepip.__path__[0] + "/_bundled"; \
 	print(next(wheel for one in folders for wheel in glob.glob(f"{one}/pip-*.whl")))
-COMPILE := UV_PYTHON_DOWNLOADS=never $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version 3.11
+COMPILE := $(BIN)/uv pip compile -q --generate-hashes --no-header --python-version $(VERSION)
 # mypy does not wait for workers that start so slowly.
 LINT_WHEN_IDLE = MYPY_NUM_WORKERS=0 nice -n 19 $(MAKE) --no-print-directory -k lint types
 CATALOGUES := $(wildcard src/tequio/*/locale/*/LC_MESSAGES/*.po)
@@ -23,16 +25,21 @@ help: ## List the commands
 
 venv: $(STAMP) ## Make the virtual environment with the pinned dependencies
 
-$(BIN)/uv:
+$(PYTHON_STAMP):
 	@$(PYTHON) -c "import ensurepip" 2>/dev/null || { test "$$(id -u)" = 0 && echo "Installing python3-venv…" && apt-get -qq update && \
 		DEBIAN_FRONTEND=noninteractive apt-get -qq -y install python3-venv >/dev/null; } || \
-		{ echo "Python 3.11 or later with venv is missing. On Debian, as root: apt-get install python3-venv" >&2; exit 1; }
-	@$(PYTHON) -m venv --without-pip $(VENV)
+		{ echo "Python with venv is missing. On Debian, as root: apt-get install python3-venv" >&2; exit 1; }
+	@$(PYTHON) -m venv --clear --without-pip $(VENV)
 	@$(PYTHON) -m zipfile -e "$$($(PYTHON) -c '$(FIND_PIP)')" $(VENV)/pip
 	@PYTHONPATH=$(VENV)/pip $(BIN)/python -m pip install -q --disable-pip-version-check --require-hashes -r requirements/uv.txt
 	@rm -r $(VENV)/pip
+	@# If that was another Python, such as Debian's, uv finds or downloads ours.
+	@test -d $(VENV)/lib/python$(VERSION) || { echo "Looking for Python $(VERSION)…" >&2 && mv $(BIN)/uv $(VENV) && rm -r $(BIN) $(VENV)/lib && \
+		$(VENV)/uv venv -q --no-project --allow-existing --python $(VERSION) $(VENV) && \
+		$(VENV)/uv pip install -q --python $(BIN)/python --require-hashes -r requirements/uv.txt && rm $(VENV)/uv; }
+	@touch $@
 
-$(SITE_STAMP): requirements/base.txt requirements/build.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES) | $(BIN)/uv
+$(SITE_STAMP): requirements/base.txt requirements/build.txt pyproject.toml build_catalogue.py build_look.py $(CATALOGUES) $(PYTHON_STAMP)
 	@echo "Installing what a site needs in $(VENV)/…" >&2
 	@$(INSTALL) --require-hashes -r requirements/base.txt -r requirements/build.txt
 	@$(INSTALL) --no-deps --no-build-isolation -e .

@@ -23,11 +23,13 @@ def compile_catalogues(package: Path = PACKAGE) -> list[Path]:
     rooms: dict[tuple[Any, Any], list[str]] = {}
     for source in sorted(package.glob("*/locale/*/LC_MESSAGES/django.po")):
         language = source.parts[-3]
-        whole = languages.setdefault(language, Catalog(locale=language))
         with source.open("rb") as handle:
-            for message in read_po(handle, locale=language):
-                whole[message.id] = message
-                rooms.setdefault((message.context, message.id), []).append(source.parts[-5])
+            own = read_po(handle, locale=language)
+        whole = languages.setdefault(language, Catalog(locale=language))
+        whole.mime_headers = [("Plural-Forms", own.plural_forms)]  # those that were translated, not Babel's
+        for message in own:
+            whole[message.id] = message
+            rooms.setdefault((message.context, message.id), []).append(source.parts[-5])
     written = []
     for language, whole in languages.items():
         target = package / "locale" / language / "LC_MESSAGES" / "django.mo"

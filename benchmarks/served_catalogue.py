@@ -96,7 +96,7 @@ def _is_answering(port: int, address: str) -> bool:
         with closing(HTTPConnection("127.0.0.1", port)) as web:
             web.request("GET", address)
             web.getresponse().read()
-    except (OSError, HTTPException):
+    except OSError, HTTPException:
         return False
     return True
 

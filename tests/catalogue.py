@@ -144,6 +144,7 @@ def write_catalogue(room: Path, catalogue: Catalog) -> None:
 def update_catalogue(known: Sequence[Catalog], said: Iterable[Said]) -> Catalog:
     """Return a catalogue of exactly the messages said, translated as the first catalogue that knows it does."""
     new = Catalog(locale="es", project="Tequio", version="0", header_comment=_HEADER, fuzzy=False)
+    new.mime_headers = [("Plural-Forms", "nplurals=2; plural=(n != 1);")]  # Babel has a third, for millions
     new.creation_date = new.revision_date = _NO_DATE
     new.msgid_bugs_address, new.last_translator, new.language_team = "see CONTRIBUTING.md", "Tequio", "es-MX"
     for file, id, context in said:
@@ -236,7 +237,7 @@ def list_faults(catalogue: Catalog, said: Sequence[Said]) -> list[str]:
     wanted = {(id if isinstance(id, str) else id[0], context): id for _file, id, context in said}
     have = {_key(message): message for message in catalogue if message.id}
     wrong = [f"missing (run `make catalogue`): {key[0]!r}" for key in wanted if key not in have]
-    # Python 3.11 finds a plural message only by ngettext: said alone too, it would stay English.
+    # Said alone too, a plural message would share one entry with another sense.
     alone = {(id, context) for _file, id, context in said if isinstance(id, str)}
     counted = {(id[0], context) for _file, id, context in said if isinstance(id, tuple)}
     wrong += [f"said with ngettext and without: {key[0]!r}" for key in wanted if key in alone & counted]

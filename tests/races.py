@@ -7,7 +7,6 @@ from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
 from threading import Barrier
-from typing import TypeVar
 from unittest.mock import patch
 
 import pytest
@@ -15,8 +14,6 @@ from django.db import connection, connections
 
 from tests.tiers import commits
 from tests.waiting import HANG
-
-Result = TypeVar("Result")
 
 
 @pytest.fixture(autouse=True)
@@ -42,7 +39,7 @@ def database_in_a_file(request: pytest.FixtureRequest) -> Iterator[None]:
     connections["default"] = in_memory
 
 
-def do_together(*acts: Callable[[], Result]) -> list[Result]:
+def do_together[Result](*acts: Callable[[], Result]) -> list[Result]:
     """Begin some acts at one instant, each with a connection of its own, and return what each gave."""
     ready = Barrier(len(acts))
 

@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from aiosmtpd.controller import Controller
 
+from tequio.config.given.mail import configure_mailer
 from tests.ports import free_port
 
 
@@ -61,9 +62,7 @@ class Mailbox:
 def smtp(settings: Any) -> Iterator[Mailbox]:
     """Send the mails of this test through a real server, which is up."""
     mailbox = Mailbox()
-    settings.EMAIL_BACKEND = "django.core.mail.backends.smtp.EmailBackend"
-    settings.EMAIL_HOST, settings.EMAIL_PORT, settings.EMAIL_TIMEOUT = "127.0.0.1", mailbox.port, 5
-    settings.EMAIL_HOST_USER = settings.EMAIL_HOST_PASSWORD = ""
+    settings.MAILERS = {"default": configure_mailer(f"smtp://127.0.0.1:{mailbox.port}")}
     mailbox.start()
     yield mailbox
     mailbox.stop()

@@ -4,13 +4,11 @@ from __future__ import annotations
 
 import time
 from collections.abc import Callable
-from typing import TypeVar
 
-Said = TypeVar("Said")
 HANG = 300.0  # seconds; nothing is that slow: only what will never happen takes longer
 
 
-def until(happened: Callable[[], Said]) -> Said:
+def until[Said](happened: Callable[[], Said]) -> Said:
     """Return what `happened` says as soon as it says something true."""
     last = time.monotonic() + HANG
     while not (said := happened()):

@@ -11,7 +11,7 @@ from tests.cli.installation import ROOT
 # A name for each block, in the order of its page. test_operator_pages.py must run all but those of NOT_COMMANDS.
 NAMES = {
     "README.md": ("apt", "install", "start", "make"),
-    "docs/operating.md": ("server", "found", "extra", "shell", "cron", "redeploy"),
+    "docs/operating.md": ("python", "server", "found", "extra", "shell", "cron", "redeploy"),
     "docs/upgrading.md": ("upgrade", "doctor", "downgrade"),
     "docs/scaling.md": ("settings", "upstream"),
     "docs/testigo.md": ("witness-new", "witness-watch"),

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+import json
 import os
+import platform
 import shutil
 import subprocess
+import sys
+import tarfile
 from collections.abc import Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -14,11 +18,13 @@ from tests.cli.shell import run_lines
 from tests.waiting import until
 
 BUNDLE = "/etc/ssl/certs/ca-certificates.crt"
+PYTHONS = "opt/pythons.json"
 ENVIRONMENT = {
-    "PATH": "/usr/sbin:/usr/bin:/sbin:/bin",
+    "PATH": "/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin",
     "HOME": "/root",
     "LC_ALL": "C.UTF-8",
     "DEBIAN_FRONTEND": "noninteractive",
+    "UV_PYTHON_DOWNLOADS_JSON_URL": f"/{PYTHONS}",
     **dict.fromkeys(("PIP_CERT", "SSL_CERT_FILE", "NODE_EXTRA_CA_CERTS"), BUNDLE),
 }
 # The kernel's settings are read-only in there, and of its devices there are only the harmless ones.
@@ -45,7 +51,21 @@ def bootstrap_debian(root: Path) -> Path:
     (root / "etc/apt/apt.conf.d/90yes").write_text('APT::Get::Assume-Yes "true";\n')
     for wanted in root.glob("*/systemd/system/sysinit.target.wants"):  # they would set up a kernel that is not theirs
         shutil.rmtree(wanted)
+    offer_python(root)
     return root
+
+
+def _leave_outside_links(member: tarfile.TarInfo) -> tarfile.TarInfo | None:
+    return None if member.linkname.startswith("/") else member  # uv refuses them
+
+
+def offer_python(root: Path) -> None:
+    """Let uv download the Python that runs the tests, from a file: its usual server is no package registry."""
+    with tarfile.open(root / "opt/python.tar.gz", "w:gz", compresslevel=1) as archive:
+        archive.add(Path(sys.base_prefix).resolve(), "python", filter=_leave_outside_links)
+    version = dict(zip(("major", "minor", "patch"), sys.version_info, strict=False))
+    build = {"name": "cpython", "arch": {"family": platform.machine()}, "os": "linux", "libc": "gnu", **version}
+    (root / PYTHONS).write_text(json.dumps({"ours": build | {"url": "file:///opt/python.tar.gz"}}))
 
 
 @dataclass(frozen=True)

@@ -275,7 +275,8 @@ def size_signed(witness: Neighbour, origin: str) -> int:
     """Return how much of a log a witness has signed."""
     try:
         return witness.size(origin)
-    except HTTPError:  # it knows the log, and was not asked yet
+    except HTTPError as refused:  # it knows the log, and was not asked yet
+        refused.close()
         return 0
 
 

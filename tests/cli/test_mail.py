@@ -15,15 +15,15 @@ from cryptography.hazmat.primitives import hashes, serialization
 from cryptography.hazmat.primitives.asymmetric import ec
 from django.utils import translation
 
+from tequio.config.given.mail import configure_mailer
 from tequio.config.ops.checks.mail import check_mail
 from tequio.config.ops.finding import Finding
 from tests.smtp import Mailbox
 
 
-def look(settings: Any, **given: str) -> list[Finding]:
+def look(settings: Any, **given: Any) -> list[Finding]:
     """Return what the doctor says of mail, with some settings."""
     settings.DEFAULT_FROM_EMAIL = settings.CONTACT_EMAIL = "gobierno@estado.example"
-    settings.EMAIL_USE_TLS = settings.EMAIL_USE_SSL = False
     for name, value in given.items():
         setattr(settings, name, value)
     with translation.override("en"):
@@ -72,16 +72,18 @@ def test_the_doctor_enters_by_tls_and_tells_a_wrong_password_and_a_wrong_name(
         ),
         auth_required=True,
     )
-    entering: dict[str, Any] = {"EMAIL_HOST_USER": "ana", "EMAIL_HOST_PASSWORD": "s3cret"}
 
-    (stranger,) = look(settings, **entering, EMAIL_USE_TLS=True)
+    def enter(start: str) -> list[Finding]:
+        return look(settings, MAILERS={"default": configure_mailer(f"{start}127.0.0.1:{smtp.port}")})
+
+    (stranger,) = enter("smtp+tls://ana:s3cret@")
     assert "certificate" in stranger.do
     monkeypatch.setenv("SSL_CERT_FILE", str(certificate))
-    (fine,) = look(settings, **entering, EMAIL_USE_TLS=True)
+    (fine,) = enter("smtp+tls://ana:s3cret@")
     assert fine.level == "fine"
-    (wrong,) = look(settings, **{**entering, "EMAIL_HOST_PASSWORD": "other"}, EMAIL_USE_TLS=True)
+    (wrong,) = enter("smtp+tls://ana:other@")
     assert "password" in wrong.do
-    (plain,) = look(settings, EMAIL_HOST_USER="", EMAIL_HOST_PASSWORD="")
+    (plain,) = enter("smtp://")
     assert (plain.level, "STARTTLS" in plain.says) == ("fault", True)
 
 

@@ -67,7 +67,7 @@ def test_a_command_tells_it_in_one_sentence(tmp_path: Path) -> None:
 
 
 def test_the_demo_prints_only_the_mails_that_go_to_real_addresses(settings, tmp_path, capsys) -> None:
-    settings.HOME, settings.EMAIL_BACKEND = tmp_path, "tequio.config.console.EmailBackend"
+    settings.HOME, settings.MAILERS = tmp_path, {"default": {"BACKEND": "tequio.config.console.EmailBackend"}}
     send_mail("Inventado", "Hola", None, ["Ana <ana@nl.example>"])
     send_mail("Propio", "Hola", None, ["ana@example.org"])
 

@@ -1,7 +1,8 @@
 """Every command block of the operator's pages works on a fresh Debian 12, as root, in the layout that they describe.
 
 Placeholders are filled in, and a line that serves runs as a unit. What is not the real thing: certificates are our own,
-so certbot's line is left out; Postfix's and fetchmail's commands get their mail from a pipe.
+so certbot's line is left out; Postfix's and fetchmail's commands get their mail from a pipe;
+uv gets Python from a file.
 """
 
 from __future__ import annotations
@@ -68,6 +69,7 @@ def start_unit(server: Container, shell: str, line: str) -> None:
 
 def install_site(server: Container, blocks: dict[str, str]) -> tuple[str, list[str]]:
     """Install, found and start a site; return its recovery key and the further steps that `tequio deploy` printed."""
+    server.run(blocks.pop("python"), online=True)
     server.run(blocks.pop("server").replace("REPOSITORY", "file:///opt/origin"), online=True)
     said = server.run(f"{blocks['shell']}\n{blocks.pop('found')}", answers=list_init_answers(f"https://{HOST}"))
     service, *steps = re.findall(r"(?m)(?:^  .+\n)+", said.partition("As root, with the site stopped:")[2])
@@ -83,6 +85,7 @@ def read_site(server: Container, host: str = HOST) -> str:
 
 def test_the_readme_from_a_clone(server: Container) -> None:
     blocks, shell = name_blocks("README.md"), "cd clone && . venv/bin/activate"
+    server.run(name_blocks("docs/operating.md")["python"], online=True)
     server.run(f"{blocks.pop('apt')}\ngit clone file:///opt/origin clone", online=True)
     server.run(f"cd clone\n{blocks.pop('install')}\napt-get install curl", online=True)
     init, serve, doctor = blocks.pop("start").splitlines()
@@ -112,6 +115,7 @@ def test_an_upgrade_from_the_last_release_and_the_way_back(server: Container) ->
     blocks, operating = name_blocks("docs/upgrading.md"), name_blocks("docs/operating.md")
     shell, upgrade = operating["shell"], blocks.pop("upgrade")
     subprocess.run(["git", "checkout", "-qb", "releases", RELEASE], cwd=server.root / "opt/origin", check=True)
+    operating["server"] = re.sub(r"python3\.\d+", "python3", operating["server"])  # Debian's, as that release said
     key, _steps = install_site(server, operating)
     server.run("git -C /opt/origin merge -q --ff-only -")
     old = server.run(f"{shell}\ntequio version")

@@ -72,7 +72,7 @@ def children(process: subprocess.Popen[str]) -> dict[str, int]:
 def is_gone(pid: int) -> bool:
     try:
         return Path(f"/proc/{pid}/stat").read_text().split()[2] == "Z"
-    except (FileNotFoundError, ProcessLookupError):
+    except FileNotFoundError, ProcessLookupError:
         return True
 
 
@@ -131,8 +131,9 @@ def test_machines_learn_whether_it_is_well_and_its_numbers(served: Served) -> No
 
     assert answered() == before + 3
     until(lambda: re.search(r"^tequio_log_checkpoint_age_seconds [0-9.]+$", numbers(), re.MULTILINE))
-    with pytest.raises(urllib.error.HTTPError, match="404"):
+    with pytest.raises(urllib.error.HTTPError, match="404") as refused:
         numbers(**{"X-Forwarded-For": "127.0.0.1"})
+    refused.value.close()
 
 
 BIG = 1024 * 1024

@@ -36,9 +36,10 @@ def vary(model: type[Model], number: int) -> Iterator[QuerySet]:
         joined = rows.select_related(*keys)
         yield from (joined, joined.order_by(key), joined.order_by(F(key).desc()), rows.order_by(f"{key}__pk"))
         yield from (rows.defer(key), rows.only(key), joined.distinct(), joined.annotate(varied=Count(key)))
+    with_keys = rows.select_related(*keys) if keys else rows
     for one in [one for one in model._meta.related_objects if not one.hidden][:2]:
         had, lacked = (Q(**{f"{one.name}__isnull": is_null}) for is_null in (False, True))
-        yield from (rows.select_related().filter(asked).order_by(f"{one.name}__pk") for asked in (had, lacked))
+        yield from (with_keys.filter(asked).order_by(f"{one.name}__pk") for asked in (had, lacked))
 
 
 def test_whatever_the_table_and_the_second_time_too() -> None:

@@ -85,7 +85,7 @@ def _read_cells(database: str) -> Iterator[Any]:
             for cell in (cell for row in connection.execute(f'SELECT * FROM "{table}"') for cell in row):
                 try:
                     yield json.loads(cell)
-                except (TypeError, ValueError):
+                except TypeError, ValueError:
                     yield cell
 
 

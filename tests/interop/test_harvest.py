@@ -29,7 +29,7 @@ from tests.programs import find_reference
 from tests.waiting import until
 
 with warnings.catch_warnings():
-    warnings.filterwarnings("ignore", "invalid escape sequence")  # in Sickle's own source
+    warnings.filterwarnings("ignore", ".*invalid escape sequence")  # in Sickle's own source
     from sickle import Sickle, oaiexceptions
 
 # rdflib's parser of JSON-LD uses a class that rdflib has given up.

@@ -318,5 +318,5 @@ def test_qgis_pages_through_each_layer_asks_for_a_box_and_draws_it(demo, layers,
         assert sorted(part, key=repr) == sorted(keep_in_box(truth).values(), key=repr)
         assert (told["title"], told["count"], len(told["licences"])) == (layer.title, layer.rows, 1)
         bounds = shapely.total_bounds([place for place, _cells in truth.values()])
-        assert all(map(math.isclose, told["extent"], bounds))
+        assert all(map(math.isclose, told["extent"], bounds, strict=False))
         assert 200 < told["painted"] < 200 * 200

@@ -148,7 +148,9 @@ def test_a_spreadsheet_opens_the_file_and_the_address(demo: Demo, tmp_path: Path
             run("soffice", "--headless", "--convert-to", "ods", *opened, folder=tmp_path, HOME=str(tmp_path))
 
         for saved in ("downloaded.ods", "datos.ods"):
-            _headings, *rows = CalamineWorkbook.from_path(tmp_path / saved).get_sheet_by_index(0).to_python()
+            _headings, *rows = (
+                CalamineWorkbook.from_path(tmp_path / saved).get_sheet_by_index(0, load_merged_cells=False).to_python()
+            )
             names = [one["name"] for one in table.columns]
             assert_same(table, [dict(zip(names, row, strict=True)) for row in rows])
 

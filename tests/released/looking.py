@@ -53,10 +53,16 @@ def tables(place: Installation) -> dict[str, set[Any]]:
 def _shape(ask: Ask, name: str) -> set[Any]:
     if isinstance(ask, sqlite3.Connection):
         around = ask.execute("SELECT sql FROM sqlite_master WHERE tbl_name = ? AND type <> 'table'", [name])
-        return {*(row[1:] for row in ask.execute(f'PRAGMA table_info("{name}")')), *around}
+        alike = (_spell_conditions(said or "") for (said,) in around)
+        return {*(row[1:] for row in ask.execute(f'PRAGMA table_info("{name}")')), *alike}
     # What came out of a dump is written with other casts and brackets, and is the same.
     around = (_CASTS.sub("", said) for (said,) in ask.execute(_AROUND, {"table": name}))
     return {*ask.execute(_COLUMNS, [name]), *around}
+
+
+def _spell_conditions(sql: str) -> str:
+    """Write `"a" = 1` and `"a" = 0`, as Django does since 6.1, like `"a"` and `NOT "a"` before it."""
+    return re.sub(r'("\w+") = 0\b', r"NOT \1", re.sub(r'("\w+") = 1\b', r"\1", sql))
 
 
 def columns(place: Installation) -> dict[str, list[str]]:

@@ -130,7 +130,7 @@ def migrations() -> Iterator[tuple[str, str]]:
 
 def jobs() -> Iterator[tuple[str, str]]:
     """Yield each job with its arguments, also those of private modules: one may wait while a site is upgraded."""
-    from django_tasks.base import Task
+    from django.tasks.base import Task
 
     for found in walk_packages(tequio.__path__, "tequio."):
         if found.name not in _NOT_LISTED and not {"tests", "migrations", "__main__"} & set(found.name.split(".")):
@@ -200,7 +200,7 @@ def arguments(thing: Any) -> str:
         return ""
     try:
         taken = inspect.signature(thing).parameters.values()
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         return ""
     told, kind = [], inspect.Parameter.POSITIONAL_ONLY
     for one in taken:

@@ -33,7 +33,7 @@ def main() -> None:
     mail.outbox = []
     with (
         clock.frozen(datetime.fromisoformat(json.load(sys.stdin))),
-        override_settings(EMAIL_BACKEND="django.core.mail.backends.locmem.EmailBackend"),
+        override_settings(MAILERS={"default": {"BACKEND": "django.core.mail.backends.locmem.EmailBackend"}}),
         patch("socket.getaddrinfo", side_effect=socket.gaierror),
     ):
         worker.drain()

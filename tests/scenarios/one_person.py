@@ -240,7 +240,7 @@ def _search_all(urls: list[str]) -> dict[str, Any]:
 
 def tell_story(state: str) -> dict[str, Any]:
     """Build the world that holds everything in this installation, and follow her through it."""
-    settings.EMAIL_BACKEND, mail.outbox = "django.core.mail.backends.locmem.EmailBackend", []
+    settings.MAILERS, mail.outbox = {"default": {"BACKEND": "django.core.mail.backends.locmem.EmailBackend"}}, []
     root.throttle.most = 1_000_000  # type: ignore[attr-defined]
     with clock.frozen(AT):
         with transaction.atomic():

@@ -47,7 +47,7 @@ class Compiler(SQLCompiler):
         annotations = query.annotation_select
         try:
             written = [(one, one.select_format(self, *self.compile(one)), name) for name, one in annotations.items()]
-        except (EmptyResultSet, FullResultSet):
+        except EmptyResultSet, FullResultSet:
             return super().setup_query()
         names, is_deferred = query.deferred_loading
         shape = ("columns", repr(query.select_related), frozenset(names), is_deferred, tuple(annotations))

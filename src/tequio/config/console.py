@@ -25,5 +25,6 @@ class EmailBackend(console.EmailBackend):
         with locate_mails().open("a", encoding="utf-8") as file:
             for one in email_messages:
                 is_invented = all(parseaddr(to)[1].endswith(".example") for to in one.recipients())
-                console.EmailBackend(stream=file if is_invented else sys.stdout).send_messages([one])
+                self.stream = file if is_invented else sys.stdout
+                super().send_messages([one])
         return len(email_messages)

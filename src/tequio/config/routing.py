@@ -5,9 +5,13 @@ from __future__ import annotations
 import re
 from functools import cached_property, lru_cache
 from types import ModuleType
+from typing import TYPE_CHECKING
 
 from django.urls import ResolverMatch, URLPattern, URLResolver
 from django.urls.resolvers import RoutePattern
+
+if TYPE_CHECKING:
+    from django_stubs_ext import StrOrPromise
 
 _ASKED = re.compile(r"[^/]*/([a-z]+)")
 # As `path` and `re_path` write it: the place, a whole word, and a sign that must follow.
@@ -21,7 +25,7 @@ class Remembered(URLResolver):
         super().__init__(RoutePattern(""), [])
         self._find = lru_cache(maxsize=512)(URLResolver(self.pattern, [*routes]).resolve)
 
-    def resolve(self, path: str) -> ResolverMatch:
+    def resolve(self, path: StrOrPromise) -> ResolverMatch:
         """Return what was found before. Django hands each request a copy of it and of its arguments."""
         found = self._find(path)
         found.tried = []  # or it would copy these too
@@ -34,9 +38,9 @@ class Room(URLResolver):
     def __init__(self, urls: ModuleType) -> None:
         super().__init__(RoutePattern(""), urls.__name__, app_name=urls.app_name, namespace=urls.app_name)
 
-    def resolve(self, path: str) -> ResolverMatch:
+    def resolve(self, path: StrOrPromise) -> ResolverMatch:
         """Try, in their order, the routes that have the word of this address or that have none."""
-        asked = _ASKED.match(path)
+        asked = _ASKED.match(str(path))
         return self._by_word.get(asked[1] if asked else "", self._by_word[""]).resolve(path)
 
     @cached_property

@@ -64,8 +64,6 @@ INSTALLED_APPS = [
     "allauth.socialaccount",
     "allauth.socialaccount.providers.openid_connect",
     "django_htmx",
-    "template_partials.apps.SimpleAppConfig",
-    "django_tasks",
     "django_tasks_db",
     "csp",
     "tequio.config.apps.TequioConfig",
@@ -117,9 +115,8 @@ TEMPLATES = [
         "BACKEND": "django.template.backends.django.DjangoTemplates",
         "DIRS": [PACKAGE / "web" / "templates"],
         "OPTIONS": {
-            "loaders": [("template_partials.loader.Loader", [("tequio.web.page.TemplateLoader", _LOADERS)])],
+            "loaders": [("tequio.web.page.TemplateLoader", _LOADERS)],
             "builtins": [
-                "template_partials.templatetags.partials",
                 "tequio.web.templatetags.tequio",
                 "tequio.web.templatetags.components",
                 "tequio.web.templatetags.fragments",
@@ -136,7 +133,6 @@ TEMPLATES = [
 
 _DATABASE = os.environ.get("TEQUIO_TEST_DATABASE_URL" if TESTING else "DATABASE_URL", "")
 DATABASES = {"default": database.configure_database(_DATABASE, HOME, is_test=TESTING)}
-DEFAULT_AUTO_FIELD = "django.db.models.BigAutoField"
 
 CACHES = {
     # Counters that guard doors: nothing that may be forgotten.
@@ -213,6 +209,7 @@ ACCOUNT_USER_MODEL_USERNAME_FIELD = None
 ACCOUNT_EMAIL_VERIFICATION = "mandatory"
 ACCOUNT_PREVENT_ENUMERATION = True
 ACCOUNT_LOGOUT_ON_GET = False
+ACCOUNT_REAUTHENTICATION_METHODS = ["password", "mfa"]  # never a code by mail, which allauth would offer
 ACCOUNT_SESSION_REMEMBER = True
 MFA_SUPPORTED_TYPES = ["totp", "webauthn", "recovery_codes"]
 MFA_PASSKEY_LOGIN_ENABLED = True
@@ -246,12 +243,9 @@ COPIES_LINKS = os.environ.get("TEQUIO_COPY_LINKS", "0" if IS_DEMO or TESTING els
 SECOND_FACTOR_REQUIRED = not IS_DEMO and os.environ.get("TEQUIO_SECOND_FACTOR") != "0"
 
 EMAIL_URL = os.environ.get("TEQUIO_EMAIL_URL", "console:" if IS_DEMO else "")
-_MAIL = mail.read_server(EMAIL_URL)
-EMAIL_BACKEND, EMAIL_HOST, EMAIL_PORT = _MAIL.backend, _MAIL.host, _MAIL.port
+MAILERS = {"default": mail.configure_mailer(EMAIL_URL)}
 if IS_DEMO and "TEQUIO_EMAIL_URL" not in os.environ:
-    EMAIL_BACKEND = "tequio.config.console.EmailBackend"
-EMAIL_HOST_USER, EMAIL_HOST_PASSWORD = _MAIL.user, _MAIL.password
-EMAIL_USE_TLS, EMAIL_USE_SSL, EMAIL_TIMEOUT = _MAIL.is_tls, _MAIL.is_ssl, 10
+    MAILERS["default"]["BACKEND"] = "tequio.config.console.EmailBackend"
 DEFAULT_FROM_EMAIL = os.environ.get("TEQUIO_EMAIL_FROM", "tequio@localhost")
 # Where people may write to whoever runs this installation; shown on the contact page and in security.txt.
 CONTACT_EMAIL = os.environ.get("TEQUIO_CONTACT", DEFAULT_FROM_EMAIL)

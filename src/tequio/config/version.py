@@ -35,7 +35,7 @@ def read_version(package: Path = _PACKAGE) -> str:
     try:
         seconds, commit = _run_git(root, "rev-list", "--timestamp", "--max-count=1", "HEAD", "--").split()
         changes = _run_git(root, "status", "--porcelain", "--untracked-files=normal", "--", *_SOURCES)
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return unknown
     if number.endswith(".dev0"):
         number = f"{number[:-1]}{datetime.fromtimestamp(int(seconds), UTC):%Y%m%d%H%M}"

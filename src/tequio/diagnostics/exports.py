@@ -78,7 +78,7 @@ def write_report(diagnosis: Diagnosis) -> bytes:
     place, figures = diagnosis.jurisdiction, queries.say_figures(diagnosis)
     paper = writing.Paper(
         title=diagnosis.title,
-        language=translation.to_locale(translation.get_language()).replace("_", "-"),
+        language=translation.to_locale(translation.get_language() or settings.LANGUAGE_CODE).replace("_", "-"),
         dated=diagnosis.closes_on.isoformat(),
         header=" · ".join((place.name, _("Diagnosis") if diagnosis.is_published else _("Draft"))),
         footer=diagnosis.title,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable
-from typing import Any, ClassVar, TypeVar
+from typing import Any, ClassVar
 
 from django.db import models
 from django.urls import reverse
@@ -241,6 +241,3 @@ class Brief(Line):
     @property
     def list_url(self) -> str:
         return f"/{self.jurisdiction.slug}/{self.NOUN}/"
-
-
-B = TypeVar("B", bound=Brief)

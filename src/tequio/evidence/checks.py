@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.core.validators import URLValidator
 from django.utils.translation import gettext_lazy as _
 
-from tequio.evidence.models import P, Piece, PieceQuerySet
+from tequio.evidence.models import Piece, PieceQuerySet
 from tequio.evidence.vocab import EvidenceKind, EvidenceState, ReviewDecision
 from tequio.files import actions as files
 from tequio.files.queries import list_unanswered_scans
@@ -24,7 +24,7 @@ from tequio.people.queries import Officer
 LONGEST_ADDRESS = 500
 
 
-def take(
+def take[P: Piece](
     piece: P,
     upload: UploadedFile[bytes] | None,
     *,
@@ -68,7 +68,7 @@ def take(
         raise Refused("upload", _("This file is already here as evidence of this kind."))
 
 
-def take_again(withdrawn: P, *, place: Jurisdiction, actor: Officer, at: datetime) -> P:
+def take_again[P: Piece](withdrawn: P, *, place: Jurisdiction, actor: Officer, at: datetime) -> P:
     """Return a new piece, not yet saved, with the file or link and the words of a withdrawn one, which stays as it is.
 
     It is signed now, and waits for its review like any other. Ask `policies.can_take_again` first.

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import hashlib
 import re
-from typing import ClassVar, Self, TypeVar
+from typing import ClassVar, Self
 
 from django.db import models
 from django.db.models import Q
@@ -19,11 +19,10 @@ from tequio.kit.text import fold
 from tequio.people.models import Office, User
 from tequio.record import queries as record
 
-P = TypeVar("P", bound="Piece")
 _PEOPLE_TITLE = re.compile(PEOPLE_TITLE)
 
 
-class PieceQuerySet(models.QuerySet[P]):
+class PieceQuerySet[P: Piece](models.QuerySet[P]):
     """Words about pieces of evidence."""
 
     def standing(self) -> Self:

@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence import queries
-from tequio.evidence.models import P, Piece, PieceQuerySet
+from tequio.evidence.models import Piece, PieceQuerySet
 from tequio.evidence.vocab import EvidenceState
 from tequio.kit.actor import Actor
 from tequio.kit.policy import YES, Decision, no
@@ -64,7 +64,7 @@ def can_take_back(actor: Actor, piece: Piece, *, heir: int | None) -> Decision:
     return YES
 
 
-def can_take_again(actor: Actor, piece: P, beside: PieceQuerySet[P], *, heir: int | None) -> Decision:
+def can_take_again[P: Piece](actor: Actor, piece: P, beside: PieceQuerySet[P], *, heir: int | None) -> Decision:
     """Hand in a withdrawn piece as it was: the same people, unless the same came later among those `beside` it."""
     if not _holds_piece(actor, piece, heir):
         return no(_("Only the role that handed in the evidence can hand it in again."))

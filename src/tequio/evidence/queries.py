@@ -7,7 +7,7 @@ from dataclasses import dataclass
 
 from django.db.models import OuterRef, Q, QuerySet
 
-from tequio.evidence.models import P, Piece
+from tequio.evidence.models import Piece
 from tequio.evidence.vocab import STANDING_PIECES, EvidenceState
 from tequio.kit.actor import Actor
 from tequio.kit.part import keep_used
@@ -53,7 +53,7 @@ def pieces_to_review(actor: Actor, place: Jurisdiction | None = None) -> list[Wa
     return sorted(found, key=lambda one: one.piece.submitted_at)
 
 
-def reviewable_pieces(pieces: QuerySet[P], actor: Actor, place: str) -> QuerySet[P]:
+def reviewable_pieces[P: Piece](pieces: QuerySet[P], actor: Actor, place: str) -> QuerySet[P]:
     """Keep the pieces that an actor may review, the oldest first; `place` leads from a piece to its jurisdiction."""
     if not isinstance(actor, Officer) or actor.role not in REVIEWERS:
         return pieces.none()
@@ -63,7 +63,7 @@ def reviewable_pieces(pieces: QuerySet[P], actor: Actor, place: str) -> QuerySet
     return waiting.exclude(own_work(actor, day=OuterRef("submitted_on"))).order_by("submitted_at", "pk")
 
 
-def judged_files(pieces: QuerySet[P], actor: Actor, place: str, files: Collection[int]) -> set[int]:
+def judged_files[P: Piece](pieces: QuerySet[P], actor: Actor, place: str, files: Collection[int]) -> set[int]:
     """Return of which of some files an actor decides who reads them: whoever may review the piece, also afterwards."""
     if not isinstance(actor, Officer) or actor.role not in REVIEWERS:
         return set()
@@ -72,7 +72,7 @@ def judged_files(pieces: QuerySet[P], actor: Actor, place: str, files: Collectio
     return set(mine.exclude(own_work(actor, day=OuterRef("submitted_on"))).order_by().values_list("file_id", flat=True))
 
 
-def original_files(
+def original_files[P: Piece](
     pieces: QuerySet[P], actor: Actor, place: str, files: Collection[int], held: Q | None = None
 ) -> set[int]:
     """Return which originals an actor may download: its institution handed them in, or it decides who reads them.
@@ -85,7 +85,7 @@ def original_files(
     return set(own.values_list("file_id", flat=True)) | judged_files(pieces, actor, place, files)
 
 
-def people_lists(pieces: QuerySet[P], files: Collection[int]) -> set[int]:
+def people_lists[P: Piece](pieces: QuerySet[P], files: Collection[int]) -> set[int]:
     """Return which of some files were handed in as a list of people."""
     found = pieces.filter(file__in=set(files)).order_by().only("kind", "title", "file_id")
     return {one.file_id for one in found if one.file_id is not None and one.lists_people}

@@ -12,7 +12,7 @@ from dataclasses import dataclass, is_dataclass, replace
 from functools import wraps
 from io import BytesIO
 from itertools import product
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 from weakref import WeakKeyDictionary
 
 from django.conf import settings
@@ -25,9 +25,6 @@ from tequio.files.screening.finding import Screened
 from tequio.files.screening.scans import find_scans
 from tequio.files.sniff import names
 from tequio.kit.policy import Refused
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -48,7 +45,7 @@ _EXAMINED: WeakKeyDictionary[UploadedFile[bytes], Examined | Refused] = WeakKeyD
 _is_trial = ContextVar("is_trial", default=False)
 
 
-def examine_first(action: Callable[P, T]) -> Callable[P, T]:
+def examine_first[**P, T](action: Callable[P, T]) -> Callable[P, T]:
     """Examine the uploads among an atomic action's arguments before it begins.
 
     A visitor's are not opened unless the action allows them: it runs up to the first, is rolled back, and runs again.

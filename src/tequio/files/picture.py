@@ -30,7 +30,7 @@ def render_logo(blob: Blob) -> bytes | None:
         with queries.open(blob) as stored, Image.open(stored, formats=FORMATS) as picture:
             picture.thumbnail((SIDE, SIDE))
             layer = _convert_to_colour(picture)
-    except (OSError, ValueError, SyntaxError, EOFError, Image.DecompressionBombError):
+    except OSError, ValueError, SyntaxError, EOFError, Image.DecompressionBombError:
         return None
     layer.thumbnail(LOGO_BOX)
     for quality in (90, 70, 50, 30):
@@ -60,7 +60,7 @@ def list_pages(file: File) -> list[str]:
     try:
         with queries.hold_path(file.public_copy) as path, pikepdf.open(path) as pdf:
             return [str(number) for number in range(1, len(pdf.pages) + 1)]
-    except (FileNotFoundError, pikepdf.PikepdfError):
+    except FileNotFoundError, pikepdf.PikepdfError:
         return []
 
 

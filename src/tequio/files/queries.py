@@ -310,7 +310,7 @@ def find_held_upload(ticket: str, actor: Actor) -> UploadedFile[bytes] | None:
     try:
         with storage.open(sha256) as kept:
             return SimpleUploadedFile(name, kept.read())
-    except (ValueError, FileNotFoundError):
+    except ValueError, FileNotFoundError:
         return None
 
 

@@ -103,7 +103,7 @@ def read_stored_scans(file: File, tesseract: str, at: datetime) -> None:
     typed = [str(one["page"]) for one in file.screening.found if "page" in one and file.has_pages]
     try:
         hinted = find_hints(queries.read_unboxed(file), {one: one in scans for one in typed + scans}, tesseract)
-    except (FileNotFoundError, Refused, Unreadable):
+    except FileNotFoundError, Refused, Unreadable:
         hinted = Hinted({}, is_whole=False)
     reading = Reading.TEXT if scans and not tesseract else Reading.WHOLE if hinted.is_whole else Reading.PART
     actions.keep_hints(file=file, hinted=hinted, reading=reading, actor=SYSTEM, at=at)

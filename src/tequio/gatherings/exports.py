@@ -20,7 +20,7 @@ def write_report(gathering: Gathering) -> bytes:
     """Return what the page of a reported gathering says as a PDF, in the reader's language."""
     paper = Paper(
         title=gathering.title,
-        language=translation.to_locale(translation.get_language()).replace("_", "-"),
+        language=translation.to_locale(translation.get_language() or settings.LANGUAGE_CODE).replace("_", "-"),
         dated=gathering.on.isoformat(),
         header=f"{gathering.jurisdiction.name} · {gathering.report_name}",
         footer=gathering.report_name,

@@ -4,10 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Mapping
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from django import forms
-from django.db.models import Model
 from django.forms import BaseFormSet, formset_factory
 from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
@@ -35,7 +34,6 @@ from tequio.people.models import Institution, Jurisdiction
 from tequio.web.fields import DayInput, NumberField, WhenField, list_box
 from tequio.web.forms import RefusableForm, ValuesForm, add_blank_rows, reason_field
 
-Row = TypeVar("Row", bound=Model)
 MORE_LINES, MOST_LINES = 4, 100
 _LONG = forms.Textarea(attrs={"rows": 4})
 
@@ -255,7 +253,8 @@ class AssignForm(RefusableForm):
     due_on = forms.DateField(label=_("By when"), required=False, widget=DayInput())
 
     def __init__(self, *args: Any, lesson: Lesson, **kwargs: Any) -> None:
-        super().__init__(*args, **{"initial": {"owner": lesson.owner_id, "due_on": lesson.due_on}} | kwargs)
+        kwargs.setdefault("initial", {"owner": lesson.owner_id, "due_on": lesson.due_on})
+        super().__init__(*args, **kwargs)
         field = self.fields["owner"]
         assert isinstance(field, forms.ModelChoiceField)  # noqa: S101 - declared above
         field.queryset = (

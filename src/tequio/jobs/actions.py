@@ -14,11 +14,11 @@ import logging
 from collections.abc import Callable
 from dataclasses import dataclass
 from datetime import datetime, timedelta
-from typing import Any, ParamSpec, TypeVar
+from typing import TYPE_CHECKING, Any
 
 from django.db.models import Q, TextField
 from django.db.models.functions import Cast
-from django_tasks.base import Task, TaskResultStatus
+from django.tasks.base import Task, TaskResultStatus
 
 from tequio.jobs.models import SuspendedAddress
 from tequio.jobs.queries import Row, hash_address, mail_gates, meanwhile
@@ -30,19 +30,25 @@ from tequio.web.letters import Letter
 
 log = logging.getLogger("tequio.jobs")
 
-P = ParamSpec("P")
-T = TypeVar("T")
 _Status = SuspendedAddress.Status
 
 
+if TYPE_CHECKING:
+    _Task = Task
+else:
+
+    class _Task[**P, T](Task):
+        """Django's task takes type arguments only in its stubs."""
+
+
 @dataclass(frozen=True, slots=True, kw_only=True)
-class Job(Task[P, T]):
+class Job[**P, T](_Task[P, T]):
     """A task with its patience."""
 
     patience: Patience = Patience()
 
 
-def job(
+def job[**P, T](
     *,
     attempts: int = 5,
     wait: timedelta = timedelta(seconds=30),
@@ -57,7 +63,7 @@ def job(
     return declare
 
 
-def mail_job(function: Callable[P, T]) -> Job[P, T]:
+def mail_job[**P, T](function: Callable[P, T]) -> Job[P, T]:
     """Declare a job that sends a mail: tried again for four days (RFC 5321, 4.5.4.1), at last every three hours."""
     return job(attempts=41, longest=timedelta(hours=3), queue=MAIL)(function)
 

@@ -9,8 +9,8 @@ from datetime import datetime
 from typing import Any, TypeAlias
 
 from django.db.models import Count, Max, Min, Q, QuerySet
+from django.tasks.base import Task, TaskResultStatus
 from django.utils.crypto import salted_hmac
-from django_tasks.base import Task, TaskResultStatus
 from django_tasks_db.models import DBTaskResult, get_date_max
 
 from tequio.jobs.models import Pulse, SuspendedAddress
@@ -19,7 +19,7 @@ from tequio.kit import clock
 from tequio.kit.slot import Slot
 from tequio.web.letters import Letter
 
-Row: TypeAlias = DBTaskResult[Any, Any]
+Row: TypeAlias = DBTaskResult[Any, Any]  # noqa: UP040 — also used as the class
 
 
 @dataclass(frozen=True)

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Sequence
 
-from django_tasks.base import TaskResultStatus
+from django.tasks.base import TaskResultStatus
 
 from tequio.jobs.actions import job
 from tequio.jobs.models import Pulse, SuspendedAddress

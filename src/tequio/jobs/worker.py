@@ -21,7 +21,7 @@ from typing import Any
 
 from django.db import DatabaseError, Error, close_old_connections, connection, transaction
 from django.db.models import Q
-from django_tasks.base import TASK_MIN_PRIORITY, TaskContext, TaskResultStatus
+from django.tasks.base import TASK_MIN_PRIORITY, TaskContext, TaskResultStatus
 
 from tequio.jobs import queries
 from tequio.jobs.models import Due, Pulse

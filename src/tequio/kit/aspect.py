@@ -4,13 +4,11 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Model, QuerySet
 
 from tequio.kit.month import end_of
-
-M = TypeVar("M", bound=Model)
 
 
 @dataclass(frozen=True)
@@ -69,6 +67,6 @@ class Outcome:
 MOST_OF_A_KIND = 50
 
 
-def take_first(rows: QuerySet[M], place: Any, *order: Any, field: str = "jurisdiction") -> QuerySet[M]:
+def take_first[M: Model](rows: QuerySet[M], place: Any, *order: Any, field: str = "jurisdiction") -> QuerySet[M]:
     """Return the first rows of a place, each with it at hand; without a place, those of the whole site."""
     return (rows.filter(**{field: place}) if place else rows).select_related(field).order_by(*order)[:MOST_OF_A_KIND]

@@ -12,7 +12,7 @@ from functools import wraps
 from hashlib import blake2b
 from io import BytesIO
 from threading import Lock
-from typing import Any, ParamSpec, TypeVar, cast
+from typing import Any, cast
 
 from django.core.cache import caches
 from django.core.cache.backends.base import DEFAULT_TIMEOUT, BaseCache
@@ -27,10 +27,6 @@ from tequio.kit.days import is_keeping_digits
 from tequio.kit.slot import Slot
 from tequio.kit.versions import list_apps, read_again, read_versions
 
-P = ParamSpec("P")
-T = TypeVar("T")
-M = TypeVar("M", bound=Model)
-
 # What else any function may know without being told, such as the place of the page.
 contexts: Slot[[], object] = Slot("kit.cache.contexts")
 
@@ -41,7 +37,7 @@ _BY_HAND = "by hand"  # stands among the tables of a result
 _OVERHEAD = 300  # bytes of an entry besides its value
 
 
-def cached(function: Callable[..., T], *arguments: Any) -> T:
+def cached[T](function: Callable[..., T], *arguments: Any) -> T:
     """Return `function(*arguments)`, from the cache while its queries bring the same rows.
 
     The function may use its arguments, the database, the clock and the reader's language, and nothing else.
@@ -50,7 +46,7 @@ def cached(function: Callable[..., T], *arguments: Any) -> T:
     return cached_each([function], *arguments)[0]
 
 
-def cached_each(functions: Iterable[Callable[..., T]], *arguments: Any) -> list[T]:
+def cached_each[T](functions: Iterable[Callable[..., T]], *arguments: Any) -> list[T]:
     """Do the same for several functions, such as those of a slot."""
     at = next((one for one in arguments if isinstance(one, datetime)), None)
     # Each gets its own copy: what one loads into a model, the next would use without being seen to read it.
@@ -81,12 +77,12 @@ def _pack(value: object) -> bytes:
     return file.getvalue()
 
 
-def copy_as_cached(value: T) -> T:
+def copy_as_cached[T](value: T) -> T:
     """Copy a result that becomes an argument: it then gives one key, whether just made or taken from the cache."""
     return cast("T", pickle.loads(_pack(value)))  # noqa: S301
 
 
-def cached_in_pages(function: Callable[P, T]) -> Callable[P, T]:
+def cached_in_pages[**P, T](function: Callable[P, T]) -> Callable[P, T]:
     """Cache a read while a page is made, so that it outlasts a change to the rest of that page."""
 
     def call(names: tuple[str, ...], *values: Any) -> T:
@@ -108,12 +104,12 @@ def is_empty(app: str) -> bool:
     return app not in known if known else False
 
 
-def unless_empty(rows: QuerySet[M]) -> QuerySet[M]:
+def unless_empty[M: Model](rows: QuerySet[M]) -> QuerySet[M]:
     """Return the same rows, at no query if their app is empty."""
     return rows.none() if is_empty(rows.model._meta.app_label) else rows
 
 
-def keep_if_any(rows: QuerySet[M]) -> QuerySet[M]:
+def keep_if_any[M: Model](rows: QuerySet[M]) -> QuerySet[M]:
     """Ask first whether there are rows: if not, what is joined to them is never read, nor checked after a change."""
     return rows if rows.exists() else rows.none()
 

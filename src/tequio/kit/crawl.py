@@ -133,7 +133,7 @@ def read_retry_after(said: str) -> float:
             return min(int(said), LONGEST_REST)
         then = parsedate_to_datetime(said)
         return min(max((then.replace(tzinfo=then.tzinfo or UTC) - clock.now()).total_seconds(), 0), LONGEST_REST)
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return USUAL_REST
 
 

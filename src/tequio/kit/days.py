@@ -6,7 +6,6 @@ from collections.abc import Callable
 from contextvars import ContextVar
 from datetime import date, datetime
 from functools import lru_cache, wraps
-from typing import ParamSpec, TypeVar
 from zoneinfo import ZoneInfo
 
 from django.utils import formats
@@ -15,9 +14,6 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.language import find_language, lower_months
 from tequio.kit.month import Precision
-
-_P = ParamSpec("_P")
-_R = TypeVar("_R")
 
 _KEEPS_DIGITS = ContextVar("keeps_digits", default=False)
 _ENGLISH = {"DATE_FORMAT": "j F Y", "MONTH_DAY_FORMAT": "j F"}  # Django's English puts the month first
@@ -38,14 +34,14 @@ def is_keeping_digits() -> bool:
     return _KEEPS_DIGITS.get()
 
 
-def keep_digits(write: Callable[_P, _R]) -> Callable[_P, _R]:
+def keep_digits[**P, R](write: Callable[P, R]) -> Callable[P, R]:
     """Let a function write every day in digits, also in the sentences that it shares with pages.
 
     It is for what fills a table, answers a program, or is stored or hashed. It does not reach into a generator.
     """
 
     @wraps(write)
-    def in_digits(*args: _P.args, **kwargs: _P.kwargs) -> _R:
+    def in_digits(*args: P.args, **kwargs: P.kwargs) -> R:
         before = _KEEPS_DIGITS.set(True)
         try:
             return write(*args, **kwargs)

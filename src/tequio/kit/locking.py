@@ -3,15 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from typing import TypeVar
 
 from django.core.exceptions import ObjectDoesNotExist
 from django.db.models import Manager, Model, QuerySet
 from django.utils.translation import gettext as _
 
 from tequio.kit.policy import Refused
-
-M = TypeVar("M", bound=Model)
 
 
 class RowGone(Refused, ObjectDoesNotExist):
@@ -21,7 +18,7 @@ class RowGone(Refused, ObjectDoesNotExist):
         super().__init__(None, _("Somebody removed it meanwhile."))
 
 
-def reload_row(rows: QuerySet[M] | Manager[M], pk: object) -> M:
+def reload_row[M: Model](rows: QuerySet[M] | Manager[M], pk: object) -> M:
     """Return a row as it is now. Raises RowGone."""
     try:
         return rows.get(pk=pk)
@@ -29,7 +26,9 @@ def reload_row(rows: QuerySet[M] | Manager[M], pk: object) -> M:
         raise RowGone from None
 
 
-def lock_row(rows: QuerySet[M] | Manager[M], pk: object, *, of: Sequence[str] = ("self",), no_key: bool = False) -> M:
+def lock_row[M: Model](
+    rows: QuerySet[M] | Manager[M], pk: object, *, of: Sequence[str] = ("self",), no_key: bool = False
+) -> M:
     """Return a row as it is now, and make others wait for this transaction. Raises RowGone.
 
     `of` and `no_key` are those of `select_for_update`: an empty `of` also locks all that is read with the row.

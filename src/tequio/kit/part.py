@@ -9,7 +9,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Sequence
 from dataclasses import dataclass
-from typing import Any, Protocol, TypeVar
+from typing import Any, Protocol
 from urllib.parse import urlsplit
 
 from tequio.kit.slot import Slot
@@ -89,9 +89,6 @@ class _Leading(Protocol):
     def url(self) -> str: ...
 
 
-L = TypeVar("L", bound=_Leading)
-
-
-def keep_used(links: Iterable[L]) -> list[L]:
+def keep_used[L: _Leading](links: Iterable[L]) -> list[L]:
     """Return what leads somewhere, out of all that rooms answer."""
     return [one for one in links if leads_on(one.url)]

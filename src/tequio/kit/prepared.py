@@ -18,13 +18,11 @@ from copy import copy
 from functools import lru_cache, wraps
 from itertools import count
 from threading import RLock
-from typing import Any, ParamSpec, TypeVar
+from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, connections
 from django.db.models import QuerySet
 
-Keys = ParamSpec("Keys")
-Row = TypeVar("Row")
 # Of each argument: the type of its values, and how many they are if it is a list.
 Shape = tuple[tuple[type, int | None], ...]
 
@@ -35,7 +33,7 @@ _FIRST = 2_111_000_000  # of the stand-ins: a number that fits any column, and t
 _turn = RLock()
 
 
-def prepared(build: Callable[Keys, QuerySet[Any, Row]]) -> Callable[Keys, list[Row]]:
+def prepared[**Keys, Row](build: Callable[Keys, QuerySet[Any, Row]]) -> Callable[Keys, list[Row]]:
     """Turn a function of keys (numbers, texts, or lists of either) that returns a queryset into one that reads it."""
 
     @lru_cache(maxsize=LONGEST)

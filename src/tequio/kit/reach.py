@@ -256,7 +256,7 @@ def _naming_failures(deadline: float) -> Iterator[None]:
         raise Unreached("unknown") from None
     except ssl.SSLCertVerificationError:
         raise Unreached("certificate") from None
-    except (OSError, http.client.HTTPException):
+    except OSError, http.client.HTTPException:
         raise Unreached("slow" if time.monotonic() >= deadline else "silent") from None
     except ValueError:
         raise Unreached("scheme") from None

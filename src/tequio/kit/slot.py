@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterator
-from typing import Generic, ParamSpec, TypeVar
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
-class Slot(Generic[P, T]):
+class Slot[**P, T]:
     """An ordered list of functions of one signature; asking it gives the answer of each."""
 
     def __init__(self, name: str) -> None:

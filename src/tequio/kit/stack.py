@@ -3,13 +3,9 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from typing import ParamSpec, TypeVar
-
-P = ParamSpec("P")
-T = TypeVar("T")
 
 
-def reserve_stack(function: Callable[P, T]) -> Callable[P, T]:
+def reserve_stack[**P, T](function: Callable[P, T]) -> Callable[P, T]:
     """Return the same function, whose calls share one large block of stack. It also serves as a middleware.
 
     CPython keeps frames in blocks of 16 kB, and asks the kernel for one at every call across a block's end.

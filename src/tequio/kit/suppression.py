@@ -9,14 +9,11 @@ from __future__ import annotations
 
 import hmac
 from collections.abc import Hashable, Mapping
-from typing import TypeVar
-
-K = TypeVar("K", bound=Hashable)
 
 LEAST = 5  # the smallest count of people that is told
 
 
-def hide_small(counts: Mapping[K, int], least: int = LEAST) -> dict[K, int | None]:
+def hide_small[K: Hashable](counts: Mapping[K, int], least: int = LEAST) -> dict[K, int | None]:
     """Return the counts of a whole whose total is known, with None for the small ones and enough beside them.
 
     Empty ones are hidden with them, and then the next in size, with its equals, until their sum leaves each in doubt.

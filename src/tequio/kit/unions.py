@@ -6,15 +6,13 @@ import json
 from collections.abc import Mapping
 from contextlib import suppress
 from datetime import UTC, datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import BooleanField, JSONField, QuerySet, TextField, Value
 from django.db.models.functions import Cast
 
-K = TypeVar("K")
 
-
-def read_together(parts: Mapping[K, tuple[QuerySet[Any], list[str]]]) -> dict[K, list[list[Any]]]:
+def read_together[K](parts: Mapping[K, tuple[QuerySet[Any], list[str]]]) -> dict[K, list[list[Any]]]:
     """Return what `values_list` would of each queryset with its lookups, in the order of their keys."""
     if not parts:
         return {}
@@ -29,7 +27,7 @@ def read_together(parts: Mapping[K, tuple[QuerySet[Any], list[str]]]) -> dict[K,
     )
     fields = [[find_field(rows.model, one) for one in lookups] for rows, lookups in parts.values()]
     found: list[list[list[Any]]] = [[] for _part in parts]
-    for number, _pk, *texts in sorted(first.union(*others, all=True), key=lambda row: (len(row[1]), row[1])):
+    for number, _pk, *texts in sorted(first.union(*others, all=True).order_by(), key=lambda row: (len(row[1]), row[1])):
         found[number].append([_parse_value(field, text) for field, text in zip(fields[number], texts, strict=False)])
     return dict(zip(parts, found, strict=True))
 

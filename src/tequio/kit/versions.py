@@ -12,13 +12,11 @@ from hashlib import blake2b
 from itertools import chain, islice
 from math import inf
 from secrets import token_bytes
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db import DEFAULT_DB_ALIAS, connections
 
 from tequio.kit import dependencies
-
-T = TypeVar("T")
 
 MOST_ROWS = 20_000
 _LONG = 16_000  # characters of SQL
@@ -45,7 +43,7 @@ def read_versions() -> Mapping[str, int]:
     return {**found, **own} if own else found
 
 
-def read_ahead(read: Callable[[], T]) -> Callable[[], T]:
+def read_ahead[T](read: Callable[[], T]) -> Callable[[], T]:
     """Do a slow read before a transaction. In it, call what this returns: it reads again only if those rows changed."""
     before = read_versions()
     with dependencies.collect() as found:

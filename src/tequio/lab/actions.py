@@ -6,7 +6,7 @@ from collections.abc import Iterable, Mapping
 from contextlib import suppress
 from copy import copy
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 from django.db import transaction
@@ -26,8 +26,6 @@ from tequio.people.models import Jurisdiction
 from tequio.people.policies import can_sweep_directories
 from tequio.people.queries import account_of
 from tequio.record.actions import audit, record
-
-T = TypeVar("T", bound=Work)
 
 
 class WorkWorkflow(ErasableWorkflow[Work]):
@@ -193,7 +191,7 @@ WORKFLOW = WorkWorkflow()
 
 
 @transaction.atomic
-def send_work(*, work: T, actor: Actor, at: datetime) -> T:
+def send_work[T: Work](*, work: T, actor: Actor, at: datetime) -> T:
     """Ask the coordination to publish a draft, or a correction that came back. Once more changes nothing."""
     work = queries.lock_work(work)
     require(policies.can_change_work(actor, work))
@@ -205,7 +203,7 @@ def send_work(*, work: T, actor: Actor, at: datetime) -> T:
 
 
 @transaction.atomic
-def recall_work(*, work: T, actor: Actor, at: datetime) -> T:
+def recall_work[T: Work](*, work: T, actor: Actor, at: datetime) -> T:
     """Take a draft back from review, or drop a correction that is not public."""
     work = queries.lock_work(work)
     require(policies.can_recall_work(actor, work))
@@ -216,7 +214,7 @@ def recall_work(*, work: T, actor: Actor, at: datetime) -> T:
 
 
 @transaction.atomic
-def return_work(*, work: T, reason: str, actor: Actor, at: datetime) -> T:
+def return_work[T: Work](*, work: T, reason: str, actor: Actor, at: datetime) -> T:
     """Give back what was sent, and say in private what to change."""
     work = queries.lock_work(work)
     require(policies.can_review_work(actor, work))
@@ -229,7 +227,7 @@ def return_work(*, work: T, reason: str, actor: Actor, at: datetime) -> T:
 
 
 @transaction.atomic
-def erase_credit(*, work: T, is_repeated: bool | None = None, actor: Actor, at: datetime) -> T:
+def erase_credit[T: Work](*, work: T, is_repeated: bool | None = None, actor: Actor, at: datetime) -> T:
     """Take the name of its author from a work, and from its correction, without any review.
 
     After a restore it `is_repeated`: the record has the fact already. Unless told, the installation only repeats.

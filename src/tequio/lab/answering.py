@@ -34,7 +34,8 @@ def answer_work_form(request: Request, form: WorkForm, **more: Any) -> HttpRespo
             told |= {"button": _("Send for review"), "done": ""}
         if not policies.is_author(request.actor, work):
             form.fields.pop("credit", None)
-    return answer_form(request, form, save, **told | {"links": form.list_missing(), "then": redirect} | more)
+    told |= {"links": form.list_missing(), "then": redirect}
+    return answer_form(request, form, save, **told | more)
 
 
 def link_work(work: Work) -> Link:

@@ -7,7 +7,7 @@ from contextlib import suppress
 from copy import copy
 from datetime import datetime
 from difflib import SequenceMatcher
-from typing import Any, TypeVar
+from typing import Any
 
 from django.conf import settings
 from django.db.models import F, Max, Q, QuerySet
@@ -35,8 +35,6 @@ from tequio.people.policies import coordinates
 from tequio.people.queries import Request, account_of
 from tequio.record.queries import Resolved
 from tequio.record.queries.names import resolves_only
-
-T = TypeVar("T", bound=Work)
 
 # Filled by this room's subjects: buttons, sections and cards of its front page (vocab.SECTIONS).
 panels: Slot[[Jurisdiction, Actor, datetime], Panel | None] = Slot("lab.panels")
@@ -102,7 +100,7 @@ def read_whole(work: Work) -> Any:
     return get_object_or_404(works_of(work.own_table), pk=work.pk) if type(work) is Work else work
 
 
-def lock_work(work: T) -> T:
+def lock_work[T: Work](work: T) -> T:
     """Return a work as it is now, as one of its kind, and make others wait for this transaction."""
     locked: T = read_whole(work).lock_row()
     return locked
@@ -125,7 +123,7 @@ def read_proposal(work: Work) -> dict[str, Any]:
     return values
 
 
-def preview_proposal(work: T) -> T:
+def preview_proposal[T: Work](work: T) -> T:
     """Return a work as its correction would leave it: to be looked at, never to be saved or remembered."""
     if not work.proposal:
         return work
@@ -137,7 +135,7 @@ def preview_proposal(work: T) -> T:
     return shown
 
 
-def preview_erasure(work: T, version: Version) -> tuple[T, bool]:
+def preview_erasure[T: Work](work: T, version: Version) -> tuple[T, bool]:
     """Return a work and its proposal as the erasure of a version leaves them, and whether anything is left to show."""
     cleared, proposed = copy(work), copy(work)
     for name, value in read_proposal(work).items():

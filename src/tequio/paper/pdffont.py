@@ -65,7 +65,7 @@ def read_font(font: Any) -> Font:
     decode = _decoder_of(font)
     try:
         return _read_widths(font, decode)
-    except (TypeError, ValueError, AttributeError, LookupError):  # its letters can be read all the same
+    except TypeError, ValueError, AttributeError, LookupError:  # its letters can be read all the same
         return Font(decode, _LETTERS, has_pairs=font.get(Name.Subtype) == Name.Type0)
 
 

@@ -72,6 +72,18 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]
         letter = frame_letter(to=email, subject=plain.subject, text=plain.body, base_url=here)
         queue_letter(letter, is_asked=True, until=now() + timedelta(seconds=settings.PASSWORD_RESET_TIMEOUT))
 
+    def get_reauthentication_methods(self, user: Any) -> Any:
+        """Look them up once in a request: each kind of second step costs a query."""
+        known = vars(self.request).setdefault("reauthentication_methods", {})
+        if user.pk not in known:
+            known[user.pk] = super().get_reauthentication_methods(user)
+        return known[user.pk]
+
+    def is_reauthentication_required(self, **about: Any) -> bool:
+        """Ask nothing of whoever enters only through their institution: they could never set up a second step."""
+        can_answer = self.get_reauthentication_methods(self.request.user)
+        return bool(can_answer and super().is_reauthentication_required(**about))
+
     def post_login(self, request: HttpRequest, user: AbstractBaseUser, **more: Any) -> HttpResponse:
         """Tell whoever enters that the mails to them do not arrive.
 

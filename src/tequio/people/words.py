@@ -177,6 +177,7 @@ SAID_OUR_WAY = (
     gettext_noop("Your password can’t be a commonly used password."),
     gettext_noop("Your password can’t be entirely numeric."),
     gettext_noop("The password is too similar to the %(verbose_name)s."),
+    gettext_noop("- Select an option -"),
     gettext_noop("Enter a valid value."),
     gettext_noop("Enter a valid URL."),
     gettext_noop("Enter a valid email address."),

@@ -5,7 +5,6 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 from dataclasses import replace
-from typing import TypeVar
 
 from tequio.paper.text import Passage, flat
 from tequio.planreader import lexicon
@@ -13,8 +12,6 @@ from tequio.planreader.draft import Contact, DraftCommitment, DraftPerson, Draft
 from tequio.planreader.findings import Finding
 from tequio.planreader.notes import Notes, comparable_text
 from tequio.planreader.tree import leaves, rewrite
-
-T = TypeVar("T", bound=DraftCommitment | DraftRoadmap)
 
 EMAIL = re.compile(r"[\w.+-]{1,64}@[\w-]{1,63}(?:\.[\w-]{1,63}){1,5}")
 PHONE = re.compile(
@@ -82,7 +79,7 @@ def everybody(mentions: Iterable[DraftPerson], notes: Notes) -> tuple[DraftPerso
     return tuple(people)
 
 
-def withhold(draft: T, findings: Iterable[Finding]) -> tuple[T, list[Finding]]:
+def withhold[T: DraftCommitment | DraftRoadmap](draft: T, findings: Iterable[Finding]) -> tuple[T, list[Finding]]:
     """Take names, addresses and telephones out of public words; they become private contacts of the draft."""
     names = _names_of(draft)
     taken: list[Contact] = []

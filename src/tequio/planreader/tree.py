@@ -4,11 +4,9 @@ from __future__ import annotations
 
 from collections.abc import Callable, Iterator
 from dataclasses import fields, is_dataclass, replace
-from typing import Any, TypeVar
+from typing import Any
 
 from tequio.planreader.draft import Place, Quote
-
-T = TypeVar("T")
 
 
 def leaves(node: object) -> Iterator[Quote]:
@@ -23,7 +21,7 @@ def leaves(node: object) -> Iterator[Quote]:
             yield from leaves(getattr(node, each.name))
 
 
-def rewrite(node: T, change: Callable[[Quote], Quote]) -> T:
+def rewrite[T](node: T, change: Callable[[Quote], Quote]) -> T:
     """Return the same tree with every leaf changed."""
     found: Any = node
     if isinstance(found, Quote):

@@ -50,7 +50,7 @@ def _extract_and_keep(document: ImportedDocument) -> None:
         actions.keep_extraction(document=document, extracted=extracted, actor=SYSTEM, at=now())
     except Unreadable as no:
         actions.keep_extraction(document=document, failure=no.reason, actor=SYSTEM, at=now())
-    except (DatabaseError, _Discarded):
+    except DatabaseError, _Discarded:
         raise
     except Exception:
         log.exception("document %s could not be read", document.public_id)

@@ -215,7 +215,7 @@ def _read_shown(
     try:
         answer = remote.fetch(f"{witness.url.rstrip('/')}/{named}/checkpoint", timeout=TIMEOUT, whole=TIMEOUT)
         return checkpoint.open_signed(answer.body, keys) if answer.status == 200 else (None, None)
-    except (remote.Unreachable, Malformed, Unverified):
+    except remote.Unreachable, Malformed, Unverified:
         return None, None
 
 

@@ -105,7 +105,7 @@ def pretty(entry: bytes) -> str:
     """Return the bytes of an entry set out for reading, damaged ones as they are; what is hashed are the bytes."""
     try:
         return json.dumps(json.loads(entry), ensure_ascii=False, indent=2)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return entry.decode(errors="backslashreplace")
 
 

@@ -50,7 +50,7 @@ def _read_answer(answer: bytes) -> Iterator[list[str]]:
             names, rows = [one["name"] for one in found["columns"]], found["rows"]
         yield _write_cells(names)
         yield from map(_write_cells, rows)
-    except (ValueError, RecursionError, LookupError, TypeError, AttributeError):
+    except ValueError, RecursionError, LookupError, TypeError, AttributeError:
         yield [""]
 
 

@@ -139,7 +139,7 @@ class Changes:
         """Read so many pages: by turns one that was never read, and the one that was read longest ago."""
         try:
             robots = Protego.parse(self.site.get(f"{self.site.url}/robots.txt").decode(errors="replace"))
-        except (FileNotFoundError, Unreachable):
+        except FileNotFoundError, Unreachable:
             robots = Protego.parse("")
         self._note_page(f"{self.site.url}/")
         waiting = "SELECT key FROM seen WHERE place = ? AND turn BETWEEN ? AND ? ORDER BY turn, length(key) LIMIT 1"

@@ -337,7 +337,7 @@ class Comparison:
         """Return the address of a page if people see a value there, or may miss it there."""
         try:
             return url if shows_words(self.site.get(url), value) else ""
-        except (FileNotFoundError, Unreachable):
+        except FileNotFoundError, Unreachable:
             return ""
 
     def _address(self, pattern: str, item: _Object) -> str:
@@ -394,6 +394,6 @@ def _read_body(data: bytes, hash: str) -> _Object | None:
     try:
         found = json.loads(data)
         is_cited = hash in (sha256(data).hexdigest(), sha256(canonical(found)).hexdigest())
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         return None
     return found if is_cited and isinstance(found, dict) else None

@@ -75,5 +75,5 @@ def _leaf_hash(item: Mapping[str, Any]) -> str:
     """Return the leaf hash of what the site shows of an entry: of its words, if they are what it says they are."""
     try:
         return leaf_hash(canonical(item.get("body"))).hex()
-    except (ValueError, TypeError, RecursionError):
+    except ValueError, TypeError, RecursionError:
         return ""

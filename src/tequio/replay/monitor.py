@@ -328,7 +328,7 @@ def _log_of(site: Site) -> str:
     for number in range(2, _MOST_LOGS):
         try:
             site.get(f"{base}/{number}/{CHECKPOINT}")
-        except (FileNotFoundError, Unreachable):
+        except FileNotFoundError, Unreachable:
             break
         found = f"{base}/{number}"
     return found

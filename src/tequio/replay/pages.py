@@ -9,7 +9,7 @@ from __future__ import annotations
 import random
 from collections.abc import Sequence
 from html.parser import HTMLParser
-from typing import Any, TypeVar
+from typing import Any
 
 from tequio.replay.compare import Compared, Difference, format_word, holds
 from tequio.replay.fold import Fold
@@ -18,7 +18,6 @@ from tequio.replay.site import Site
 from tequio.replay.values import value_text
 from tequio.tlog.remote import Unreachable
 
-T = TypeVar("T")
 _CHANCE = random.SystemRandom()
 _VOID = frozenset(
     {"area", "base", "br", "col", "embed", "hr", "img", "input", "link", "meta", "source", "track", "wbr"}
@@ -69,7 +68,7 @@ def read(page: str) -> list[tuple[str, str, str]]:
     return says.found
 
 
-def choose(pages: Sequence[T], most: int) -> list[T]:
+def choose[T](pages: Sequence[T], most: int) -> list[T]:
     """Choose which pages to read: all of them, or others at each look."""
     return list(pages) if len(pages) <= most else _CHANCE.sample(pages, most)
 

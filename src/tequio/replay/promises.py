@@ -199,7 +199,7 @@ class Promises:
             promise = Promise(read_end(words), steps, shares.value if shares else (), words["jurisdiction"])
             promise = self._cap_promise(promise, thing.under)
             promise.check(self.now())
-        except (LookupError, TypeError, ValueError, OverflowError):  # whoever signs a log may write anything into it
+        except LookupError, TypeError, ValueError, OverflowError:  # whoever signs a log may write anything into it
             self.unknown.add(thing.key)
             return
         is_unsaid = any(one["status"] == "not-started" and "is_confirmed" not in one for one in steps.values())

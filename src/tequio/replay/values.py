@@ -44,7 +44,7 @@ def _plain_text(text: str) -> str:
     if _INSTANT.fullmatch(text):
         try:
             return datetime.fromisoformat(text).astimezone(UTC).isoformat(timespec="milliseconds")
-        except (ValueError, OverflowError):
+        except ValueError, OverflowError:
             return text
     return text.encode("utf-8", "replace").decode()  # JSON can hold half a letter, which nobody can hash
 
@@ -63,7 +63,7 @@ def list_days(instant: str) -> list[str]:
     try:
         found = datetime.fromisoformat(instant).astimezone(UTC)
         return [(found + timedelta(hours=hours)).date().isoformat() for hours in (-12, 0, 14)]
-    except (ValueError, OverflowError):
+    except ValueError, OverflowError:
         return []
 
 

@@ -102,7 +102,8 @@ class ChaptersForm(RefusableForm):
     def __init__(self, data: Any, *, draft: Draft) -> None:
         super().__init__(data)
         self.keys = [one["key"] for one in draft.outline] + ["new"]
-        for number, (key, one) in enumerate(zip(self.keys, [*draft.outline, {}], strict=True), start=1):
+        chapters: list[dict[str, Any]] = [*draft.outline, {}]
+        for number, (key, one) in enumerate(zip(self.keys, chapters, strict=True), start=1):
             self.fields[f"{key}-heading"] = forms.CharField(
                 label=_("Heading") if one else _("Heading of a new chapter"),
                 initial=one.get("heading"),
@@ -152,7 +153,7 @@ class PassageForm(RefusableForm):
         super().refuse(refusal)
         if refusal.field in ("seen", "beside"):
             self.data = self.data.copy()  # type: ignore[attr-defined]
-            self.data[refusal.field] = self.initial[refusal.field]  # type: ignore[index]
+            self.data[refusal.field] = self.initial[refusal.field]
 
 
 class PublishForm(RefusableForm):

@@ -236,4 +236,4 @@ class _Asking:
         ((count, rows, cells),) = self.table.connection.execute(
             f"SELECT count(*), {firsts} FROM data WHERE {where}"
         ).fetchall()
-        return count, list(map(Example, map(self.table.number, rows or ()), cells or ()))
+        return count, list(map(Example, map(self.table.number, rows or ()), cells or (), strict=False))

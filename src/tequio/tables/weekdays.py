@@ -64,7 +64,7 @@ def find_changed(table: Loaded, language: Language, column: str, beside: str, wo
     counts = Counter({way: count for way, count, _places, _said in rows})
     if counts["other"] > (1 - _FITTING) * counts.total():
         return []
-    at = {way: map(Example, map(table.number, places), said) for way, _count, places, said in rows}
+    at = {way: map(Example, map(table.number, places), said, strict=False) for way, _count, places, said in rows}
     found = []
     if counts["changed"]:
         says = ngettext(

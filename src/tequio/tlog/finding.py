@@ -121,7 +121,7 @@ def moment(seconds: int) -> str:
     """Write an instant (seconds since 1970) to the minute."""
     try:
         return f"{datetime.fromtimestamp(seconds, UTC):%Y-%m-%d %H:%M} UTC"
-    except (OverflowError, ValueError, OSError):
+    except OverflowError, ValueError, OSError:
         return f"{seconds} s"
 
 

@@ -83,7 +83,7 @@ def _compare_checkpoint(tree: Tree, index: int, data: bytes) -> Finding | None:
         if data == tree.signed.data or Note.parse(data).text == tree.signed.note.text:
             return None
         its = checkpoint.open_signed(data, tree.keys)[0]
-    except (Malformed, Unverified):
+    except Malformed, Unverified:
         says = _("The proof of entry #%(index)d stands under a checkpoint that this log did not sign.")
         return false("proof-unsigned", says, index=index)
     if (its.origin, its.size) == (mine.origin, mine.size):

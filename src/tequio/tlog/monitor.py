@@ -256,7 +256,7 @@ def _write_contradiction(
     """Write what shows that two signed checkpoints contradict each other, and return the file; None if nothing does."""
     try:
         found = contradiction.find(one, other, keys=keys, nodes=reader.node if reader else None)
-    except (Broken, Malformed, Unverified):
+    except Broken, Malformed, Unverified:
         return None
     if found is None:
         return None

@@ -136,7 +136,7 @@ def _judge_answer(answer: Answer, note: Note, witness: VerifierKey, old: int, si
 def _find_signature(body: bytes, note: Note, witness: VerifierKey) -> Signature | None:
     try:
         lines = signature_lines(body.decode("utf-8"))
-    except (Malformed, UnicodeDecodeError):
+    except Malformed, UnicodeDecodeError:
         return None
     return next((one for one in lines if witness.has_signed(note.text, one)), None)
 
@@ -146,5 +146,5 @@ def _size_in(answer: Answer) -> int | None:
         return None
     try:
         return size_of(answer.body.decode("ascii").removesuffix("\n"))
-    except (Malformed, UnicodeDecodeError):
+    except Malformed, UnicodeDecodeError:
         return None

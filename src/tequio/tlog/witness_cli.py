@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterable
 from datetime import UTC, datetime
 from functools import wraps
 from pathlib import Path
-from typing import Annotated, Any, ParamSpec
+from typing import Annotated, Any
 
 import typer
 
@@ -24,7 +24,6 @@ from tequio.tlog.witness import Damaged, NoWitness, Refused, Taken, Watched, Wit
 from tequio.tlog.witness_pull import Lagging, Misbehaved, Wrong
 
 _ = spoken().gettext
-P = ParamSpec("P")
 FINE, MISBEHAVED, USAGE, UNREACHED, INTERRUPTED = 0, 1, 2, 3, 130
 
 app = typer.Typer(
@@ -40,7 +39,7 @@ app = typer.Typer(
 Place = Annotated[Path, typer.Argument(metavar="FOLDER", help=_("The folder of the witness: its key and its memory."))]
 
 
-def command(help: str, **settings: Any) -> Callable[[Callable[P, int | None]], Callable[P, None]]:
+def command[**P](help: str, **settings: Any) -> Callable[[Callable[P, int | None]], Callable[P, None]]:
     """Add a function as a command that says why it refuses; its number is the exit code."""
 
     def add(function: Callable[P, int | None]) -> Callable[P, None]:

@@ -160,7 +160,7 @@ def _keep_contradiction(log: Remote, witness: Witness, watched: Watched, note: N
     try:
         nodes = Reader(log, size).nodes
         made = contradiction.find(seen.encode() if seen else b"", note.encode(), keys=watched.keys, nodes=nodes)
-    except (Broken, Unreachable, Malformed, Unverified):
+    except Broken, Unreachable, Malformed, Unverified:
         return []
     return [witness.keep_evidence(watched, made.encode(), size)] if made else []
 

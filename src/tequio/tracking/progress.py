@@ -182,7 +182,7 @@ def _weigh_parts(parts: Sequence[Branch | Leaf]) -> tuple[Fraction, ...]:
     if all(one.weight is None for one in parts):
         return tuple(sum(filter(None, column), ZERO) / len(parts) for column in zip(*values, strict=True))
     own = shares([one.weight for one in parts])
-    return tuple(sum(map(mul, own, column), ZERO) for column in zip(*values, strict=True))
+    return tuple(sum(map(mul, own, column, strict=False), ZERO) for column in zip(*values, strict=True))
 
 
 def total(laid: Iterable[Line]) -> Figures:

@@ -259,7 +259,7 @@ def responsible_institutions(urns: Iterable[str]) -> dict[str, frozenset[int]]:
     ]
     if not reads:
         return {}
-    things = {wanted[kind][key]: keys for kind, key, *keys in reads[0].union(*reads[1:], all=True)}
+    things = {wanted[kind][key]: keys for kind, key, *keys in reads[0].union(*reads[1:], all=True).order_by()}
     bodies = _read_answering_bodies({keys[0] for keys in things.values()}, {keys[1] for keys in things.values()})
     return {
         name: frozenset(bodies["whole", key] | bodies["action", action] | bodies["step", step])
@@ -278,7 +278,7 @@ def _read_answering_bodies(commitments: set[int], places: set[int]) -> dict[tupl
         joined.values_list("commitment", "milestones", Value(0), current), all=True
     )
     bodies: dict[tuple[str, int], set[int]] = defaultdict(set)
-    for commitment, step, action, body in rows:
+    for commitment, step, action, body in rows.order_by():
         bodies[("step", step) if step else ("action", action) if action else ("whole", commitment)].add(body)
         bodies["parts", commitment].add(body)
     return bodies

@@ -20,7 +20,7 @@ from tequio.training.vocab import PART_CODE
 
 
 def _erase_certificate(certificate: Certificate, at: datetime) -> None:
-    holder = Registration.objects.filter(pk__in=[certificate.registration_id])
+    holder = Registration.objects.filter(pk__in=[certificate.registration_id] if certificate.registration_id else [])
     certificates.erase_holders(people=holder, actor=SYSTEM, at=at)
 
 

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from functools import wraps
-from typing import Any, TypeVar
+from typing import Any
 
 from django.http import HttpRequest, HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
@@ -16,7 +16,6 @@ from django.views.decorators.csrf import csrf_exempt
 
 from tequio.web.problems import Readers, answer_problem
 
-Answer = TypeVar("Answer", bound=HttpResponseBase)
 View = Callable[..., HttpResponseBase]
 READING = ("GET", "HEAD")
 _EXPOSED = "ETag, Link, Retry-After, Accept-Ranges, Content-Range, Content-Length, Content-Disposition"
@@ -55,7 +54,7 @@ def _open_view(view: View, methods: tuple[str, ...], readers: Readers) -> View:
     return answer
 
 
-def share_answer(answer: Answer) -> Answer:
+def share_answer[Answer: HttpResponseBase](answer: Answer) -> Answer:
     """Let the scripts of any page read an answer and its headers."""
     answer["Access-Control-Allow-Origin"], answer["Access-Control-Expose-Headers"] = "*", _EXPOSED
     return answer

@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from datetime import date, datetime
 from decimal import Decimal
 from operator import itemgetter
-from typing import Any, TypeVar
+from typing import Any
 
 from django.http import HttpResponse, HttpResponseBase
 from django.utils.translation import gettext as _
@@ -33,7 +33,6 @@ TYPES = {
 }
 _KINDS = {"integer": "number", "decimal": "number", "date": "date"}
 Record = Mapping[str, Any]
-Answer = TypeVar("Answer", bound=HttpResponseBase)
 
 
 Layout = Callable[[Sequence[Field], list[dict[str, Any]]], Any]
@@ -58,7 +57,9 @@ def hand_over(
     return describe_table(answer_file(shape, name, writers[shape](), is_open=is_open), fields, rows)
 
 
-def describe_table(answer: Answer, fields: Sequence[Field], records: Sequence[Record] | None = None) -> Answer:
+def describe_table[Answer: HttpResponseBase](
+    answer: Answer, fields: Sequence[Field], records: Sequence[Record] | None = None
+) -> Answer:
     """Say which table an answer holds, for the workbook that stands beside its CSV (web/excel.py)."""
     answer.table = (fields, records)  # type: ignore[attr-defined]
     return answer

@@ -18,7 +18,7 @@ from django.http.response import HttpResponseBase
 
 from tequio.kit.dictionary import Field, column, with_heading
 from tequio.kit.table import MARK
-from tequio.web.downloads import TYPES, Answer, Record, as_xlsx
+from tequio.web.downloads import TYPES, Record, as_xlsx
 
 WORD = "formato"
 MOST_BYTES = 1_000_000  # of a CSV that becomes a workbook
@@ -40,7 +40,7 @@ def choose_ending(request: HttpRequest, ending: str) -> str:
     return "xlsx" if is_asked and ending.endswith("csv") else ending
 
 
-def put_mark(answer: Answer) -> Answer:
+def put_mark[Answer: HttpResponseBase](answer: Answer) -> Answer:
     """Begin a CSV with the byte order mark."""
     if isinstance(answer, StreamingHttpResponse):
         answer.streaming_content = chain([MARK.encode()], iter(answer))

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from datetime import date
-from typing import Any, TypeVar
+from typing import Any
 
 from django import forms
 from django.contrib import messages
@@ -21,8 +21,6 @@ from tequio.web.fields import DayInput, NumberField
 from tequio.web.screening import ScreeningForm
 from tequio.web.ways import Link
 
-F = TypeVar("F", bound=forms.Form)
-
 # The name of a field whose file may lie nowhere unsealed: where its form has to wait, the file is chosen again.
 UNKEPT = "unkept_file"
 USUAL_DAYS = 30  # of a public period, where its place has no rule; one that is twice as long as usual is asked about
@@ -37,7 +35,7 @@ def list_typed(request: HttpRequest) -> list[tuple[str, str]]:
     """Return what a form held, field by field; nothing if a password was in it, or if it cannot be read any more."""
     try:
         sent = request.POST
-    except (OSError, SuspiciousOperation, MultiPartParserError, RawPostDataException):
+    except OSError, SuspiciousOperation, MultiPartParserError, RawPostDataException:
         return []
     if any("password" in name for name in sent):
         return []
@@ -193,7 +191,7 @@ def reason_field() -> forms.CharField:
     return field
 
 
-def notice_edited_words(form: F, edit: object) -> F:
+def notice_edited_words[F: forms.Form](form: F, edit: object) -> F:
     """Stop once an answer to words that their author edited while it was written; `edit` names their last edit."""
     now, key = str(edit), form.add_prefix("words_read")
     if form.is_bound:

@@ -98,7 +98,7 @@ def describe_page(request: HttpRequest, html: str, context: Mapping[str, Any]) -
     graph = {
         "type": "website",
         "site_name": site,
-        "locale": "en_US" if get_language() == "en" else to_locale(get_language()),
+        "locale": "en_US" if get_language() == "en" else to_locale(get_language() or settings.LANGUAGE_CODE),
         "title": title,
         "description": description,
         "url": keep_language(plain),

@@ -19,7 +19,7 @@ def name_language(address: str, code: str) -> str:
 
 def keep_language(address: str, code: str = "") -> str:
     """Return the address to hand on in a language, by default the reader's. In the site's own it is the plain one."""
-    code = code or get_language()
+    code = code or get_language() or settings.LANGUAGE_CODE
     return address if code == settings.LANGUAGE_CODE else name_language(address, code)
 
 

@@ -13,7 +13,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from threading import Lock, get_ident
 from time import monotonic, sleep
-from typing import IO, Any, TypeVar
+from typing import IO, Any
 
 from django.conf import settings
 from django.http import HttpRequest, HttpResponse, HttpResponseBase, QueryDict
@@ -30,7 +30,6 @@ from tequio.web.page import keep_private, page
 from tequio.web.problems import Unavailable, accepts_page
 from tequio.web.rate import FROM_WITHIN, answer_too_many
 
-T = TypeVar("T")
 Tell = Callable[[int], object]  # hears how many per cent are done
 
 SHELVES = "large"  # the folder of the shelves whose mark is `mark_taken_back`
@@ -234,7 +233,7 @@ def _read_answer(file: IO[bytes]) -> HttpResponse:
         return HttpResponse(file.read(), headers=headers)
 
 
-def count_off(things: Collection[T], tell: Tell, last: int = 95) -> Iterator[T]:
+def count_off[T](things: Collection[T], tell: Tell, last: int = 95) -> Iterator[T]:
     """Yield some things, and tell how far that is on the way to a percentage."""
     for number, one in enumerate(things):
         tell(last * number // len(things))
@@ -242,7 +241,7 @@ def count_off(things: Collection[T], tell: Tell, last: int = 95) -> Iterator[T]:
     tell(last)
 
 
-def count_stream(rows: Iterable[T], total: int, tell: Tell, first: int = 0, last: int = 95) -> Iterator[T]:
+def count_stream[T](rows: Iterable[T], total: int, tell: Tell, first: int = 0, last: int = 95) -> Iterator[T]:
     """Yield at most `total` rows as they come, and tell now and then how far that is between two percentages."""
     for number, row in enumerate(rows):
         if not number % 1000:
@@ -250,7 +249,7 @@ def count_stream(rows: Iterable[T], total: int, tell: Tell, first: int = 0, last
         yield row
 
 
-def count_batches(keys: Sequence[T], size: int, tell: Tell, last: int = 95) -> Iterator[Sequence[T]]:
+def count_batches[T](keys: Sequence[T], size: int, tell: Tell, last: int = 95) -> Iterator[Sequence[T]]:
     """Yield some keys, so many at a time, and tell how far that is."""
     return (keys[start : start + size] for start in count_off(range(0, len(keys), size), tell, last))
 

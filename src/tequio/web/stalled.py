@@ -49,7 +49,7 @@ def _list_sockets() -> Iterator[tuple[socket.socket, int, int, int, int]]:
                 # Borrowed and never copied: to close a copy of what has become SQLite's file would end its locks.
                 one = socket.socket(fileno=int(name))
                 try:
-                    told = _INFO.unpack(one.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, _INFO.size))
-                    yield (one, one.getsockname()[1], *told)
+                    state, quiet, unsent = _INFO.unpack(one.getsockopt(socket.IPPROTO_TCP, socket.TCP_INFO, _INFO.size))
+                    yield one, one.getsockname()[1], state, quiet, unsent
                 finally:
                     one.detach()

@@ -157,7 +157,7 @@ class _Trial:
         try:
             data = self.bag.read(name)
             listed = names.read_manifest(data)
-        except (FileNotFoundError, Malformed):
+        except FileNotFoundError, Malformed:
             self._check_files({name: "unreadable"})
             return {}
         self.hashes[name] = sha256(data).hexdigest()

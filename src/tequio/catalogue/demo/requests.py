@@ -6,11 +6,9 @@ from collections.abc import Sequence
 from datetime import date, timedelta
 from pathlib import Path
 from random import Random
-from typing import TypeVar
 
 from tequio.kit.days import write_digits
 
-T = TypeVar("T")
 HEADER = (
     "folio",
     "fecha_recepcion",
@@ -51,7 +49,7 @@ MUNICIPALITIES = {
 }
 
 
-def _list_lots(weights: dict[T, int]) -> list[T]:
+def _list_lots[T](weights: dict[T, int]) -> list[T]:
     """Return each as often as it weighs."""
     return [one for one, weight in weights.items() for _each in range(weight)]
 
@@ -78,7 +76,7 @@ def write_requests(to: Path, rows: int = 100_000) -> None:
     to.write_bytes("\r\n".join([*lines, ""]).encode("cp1252"))
 
 
-def _draw(chance: Random, lots: Sequence[T]) -> T:
+def _draw[T](chance: Random, lots: Sequence[T]) -> T:
     return lots[int(chance.random() * len(lots))]
 
 

@@ -114,7 +114,9 @@ def write_line_text(line: Line) -> tuple[str, str]:
 
 def holding_names(jurisdiction: Jurisdiction, *, but: int | None = None) -> set[tuple[int, str]]:
     """Return what the inventories of a place name, as institution and folded title; drafts too."""
-    found = Holding.objects.filter(jurisdiction=jurisdiction).exclude(state=State.WITHDRAWN).exclude(pk=but)
+    found = Holding.objects.filter(jurisdiction=jurisdiction).exclude(state=State.WITHDRAWN)
+    if but is not None:
+        found = found.exclude(pk=but)
     rows = found.values_list(Coalesce("institution__merged_into", "institution"), "title")
     return {(body, fold(title)) for body, title in rows}
 

@@ -41,7 +41,7 @@ def read_point(longitude: Any, latitude: Any) -> Place | None:
     """Return the place of two cells; None where they are none."""
     try:
         across, up = float(longitude), float(latitude)
-    except (TypeError, ValueError):
+    except TypeError, ValueError:
         return None
     if abs(across) <= 180 and abs(up) <= 90:
         return Place({"type": "Point", "coordinates": [across, up]}, [Stroke("point", [(across, up)])])
@@ -52,7 +52,7 @@ def read_shape(cell: Any) -> Place | None:
     """Return the place of a cell that holds a GeoJSON geometry; None where it holds anything else."""
     try:
         return _read_geometry(json.loads(cell))
-    except (TypeError, ValueError, KeyError, RecursionError):
+    except TypeError, ValueError, KeyError, RecursionError:
         return None
 
 

@@ -96,7 +96,7 @@ def _list_metadata(version: Version, resource: _Resource) -> list[tuple[str, Any
     ]
 
 
-def stream_package(version: Version, read: Callable[[BinaryIO], Any]) -> Generator[bytes, None, None]:
+def stream_package(version: Version, read: Callable[[BinaryIO], Any]) -> Generator[bytes]:
     """Return the ZIP piece by piece, in Spanish; what can fail does so here, before the first piece.
 
     `read` makes of the stored CSV its pieces, with a `close`.
@@ -126,7 +126,7 @@ def _write_sheet(version: Version, resource: _Resource) -> str:
 
 def _write_zip(
     csv: Distribution, read: Callable[[BinaryIO], Any], name: str, small: dict[str, str], made: dict[str, Path]
-) -> Generator[bytes, None, None]:
+) -> Generator[bytes]:
     outlet = _Outlet()
     with ExitStack() as stack:
         large = {name: stack.enter_context(closing(read(open_stored(csv))))}

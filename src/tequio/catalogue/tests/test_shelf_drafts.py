@@ -78,7 +78,8 @@ def test_a_desk_reads_only_the_datasets_that_may_ask_for_something(
     first, *_others = (worlds.draft(world, at) for _one in range(4))
     assign_step(dataset=first, code="file", due_on=date(at.year, 12, 1), **world.by)
     read, make = [], Dataset.from_db
-    monkeypatch.setattr(Dataset, "from_db", lambda *given: read.append(given) or make(*given))
+    counted = classmethod(lambda _kind, *row, fetch_mode: read.append(row) or make(*row, fetch_mode=fetch_mode))
+    monkeypatch.setattr(Dataset, "from_db", counted)
 
     assert (len(list_steps_owed(world.liaison, at)), len(read)) == (1, 1)
 

@@ -19,7 +19,7 @@ from functools import wraps
 from importlib import import_module
 from inspect import signature
 from pathlib import Path
-from typing import Annotated, Any, ParamSpec
+from typing import Annotated, Any
 
 import typer
 from typer.models import OptionInfo
@@ -30,7 +30,6 @@ from tequio.kit.policy import Denied, Refused
 from tequio.kit.tongue import spoken
 from tequio.tables.limits import Unreadable
 
-P = ParamSpec("P")
 REFUSED, NOT_READY, INTERRUPTED = trouble.REFUSED, trouble.NOT_READY, 130
 _BEGUN: list[Path] = []  # the folders that this command makes to begin an installation in
 
@@ -58,7 +57,7 @@ Host = Annotated[str, typer.Option(help=_("Address to listen on."))]
 Port = Annotated[int, typer.Option(help=_("Port to listen on."), min=1, max=65535)]
 
 
-def command(
+def command[**P](
     help: str, *, group: typer.Typer = app, **settings: Any
 ) -> Callable[[Callable[P, int | None]], Callable[P, None]]:
     """Add a function as a command that says why it refuses; its number is the exit code."""

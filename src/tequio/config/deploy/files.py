@@ -127,7 +127,9 @@ def _find_words(service: Service) -> dict[str, str]:
         "command": f"{_quote_for_systemd(sys.executable)} -m tequio.config.cli",
         # A folder on another disk may be away, and the site goes on.
         "folders": " ".join(_quote_for_systemd(f"-{one}") for one in list_folders()),
-        "protect_home": "read-only" if any(map(_is_somebodys, [Path(sys.prefix), *list_folders()])) else "yes",
+        "protect_home": "read-only"
+        if any(map(_is_somebodys, [Path(sys.prefix), Path(sys.base_prefix), *list_folders()]))
+        else "yes",
         "stop_seconds": f"{GRACE + 10:.0f}",
         "hardening": (_HERE / "hardening.conf").read_text(encoding="utf-8").strip(),
         "most_bytes": str(settings.BODY_LIMIT),

@@ -81,7 +81,7 @@ def _read_postgresql(rest: str, *, is_test: bool) -> dict[str, Any]:
             raise _refuse(says, _("correct it, or take it away"), option=name)
     try:
         options: dict[str, Any] = psycopg.conninfo.conninfo_to_dict(f"postgresql://{rest}")
-    except (psycopg.Error, UnicodeError):
+    except psycopg.Error, UnicodeError:
         options = {"host": "@"}
     name, user, password, host, port = (
         options.pop(each, "") for each in ("dbname", "user", "password", "host", "port")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import dataclass
+from typing import Any
 from urllib.parse import unquote, urlsplit
 
 from tequio.config.given.trouble import WRONG_USAGE, Trouble
@@ -53,6 +54,23 @@ def read_server(url: str) -> MailServer:
         is_tls=scheme == "smtp+tls",
         is_ssl=scheme == "smtps",
     )
+
+
+def configure_mailer(url: str) -> dict[str, Any]:
+    """Return the entry of Django's MAILERS for an address."""
+    server = read_server(url)
+    if server.backend == _CONSOLE:
+        return {"BACKEND": _CONSOLE}
+    options = {
+        "host": server.host,
+        "port": server.port,
+        "username": server.user,
+        "password": server.password,
+        "use_tls": server.is_tls,
+        "use_ssl": server.is_ssl,
+        "timeout": 10,
+    }
+    return {"BACKEND": server.backend, "OPTIONS": options}
 
 
 def _refuse_characters() -> Trouble:

@@ -58,7 +58,7 @@ def is_prepared(language: Language) -> bool:
     """Tell whether what Django reads was made of this catalogue, by this program."""
     try:
         return _find_stamp(language).read_text() == _write_stamp(language)
-    except (OSError, UnicodeDecodeError):
+    except OSError, UnicodeDecodeError:
         return False
 
 

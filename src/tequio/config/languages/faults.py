@@ -65,7 +65,7 @@ def count_forms(rule: str) -> int:
         return 0
     try:
         choose = gettext.c2py(said[2])
-    except (ValueError, SyntaxError):
+    except ValueError, SyntaxError:
         return 0
     return int(said[1]) if all(choose(number) in range(int(said[1])) for number in (*range(200), 10**6)) else 0
 

@@ -102,5 +102,5 @@ def name_language(locale: str) -> str:
     if code not in LANG_INFO and (whole := LANG_INFO.get(code[:2]) if "-" in code else None):
         name = f"{whole.get('name_local', code[:2])} ({locale[3:]})"
     else:
-        name = str(LANG_INFO.get(code, {}).get("name_local", locale))
+        name = LANG_INFO[code].get("name_local", locale) if code in LANG_INFO else locale
     return name[:1].upper() + name[1:]

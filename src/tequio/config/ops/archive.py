@@ -184,7 +184,7 @@ class Reader:
                 raise Refused("file", _("This backup has a format of another version: %(format)s.") % said)
             said["migrations"] = [(app, name) for app, name in said["migrations"]]
             return Manifest(**said)
-        except (KeyError, TypeError, ValueError):
+        except KeyError, TypeError, ValueError:
             raise Refused("file", _("This is not a whole backup of Tequio: it has no manifest.")) from None
 
     @contextmanager
@@ -230,7 +230,7 @@ class Reader:
             with self.open_member(name) as file:
                 while block := file.read(_BLOCK):
                     digest.update(block)
-        except (EOFError, gzip.BadGzipFile, zlib.error):
+        except EOFError, gzip.BadGzipFile, zlib.error:
             return ""
         return digest.hexdigest()
 

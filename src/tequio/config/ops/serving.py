@@ -237,7 +237,7 @@ class _Group:
         while not self.stopping and self.children["web"].is_alive():
             try:
                 _ask_health(self.site)
-            except (OSError, HTTPException):
+            except OSError, HTTPException:
                 time.sleep(0.05)
             else:
                 self.ready()
@@ -295,6 +295,7 @@ def _run_web(site: Site) -> None:
         "log-level": "warning",
         "log-config": logs.GRANIAN,
     }
+    import_module("granian.server.mp").WorkerProcess._spawn_method = "fork"  # or each would load the program anew
     sys.argv = ["granian", "--no-ws", "--respawn-failed-workers", "tequio.config.wsgi:application"]
     sys.argv += [f"--{name}={value}" for name, value in options.items()]
     runpy.run_module("granian", run_name="__main__")

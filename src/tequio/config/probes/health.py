@@ -9,12 +9,10 @@ import time
 from collections.abc import Callable, Iterator
 from concurrent.futures import Future
 from pathlib import Path
-from typing import TypeVar
 
 from django.conf import settings
 from django.db import DatabaseError, OperationalError, connection
 
-Answer = TypeVar("Answer")
 PATIENCE = 1.5  # seconds for the database: the whole answer takes less than two
 ROOM = 16 * 1024 * 1024  # bytes: with less, nobody can save anything
 # A database that hangs holds so many threads of ours, and none that serves visitors.
@@ -27,13 +25,13 @@ def find_troubles() -> Iterator[str]:
     """Yield the name of whatever keeps the site from working."""
     try:
         ask_in_time(try_to_write)
-    except (DatabaseError, TimeoutError):
+    except DatabaseError, TimeoutError:
         yield "database"
     if not all(map(has_room, storage_folders())):
         yield "disk"
 
 
-def ask_in_time(question: Callable[[], Answer]) -> Answer:
+def ask_in_time[Answer](question: Callable[[], Answer]) -> Answer:
     """Ask the database something, on a connection of its own. Raises TimeoutError if it takes too long."""
     end, answer = time.monotonic() + PATIENCE, Future[Answer]()
 

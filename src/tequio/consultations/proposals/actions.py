@@ -88,7 +88,7 @@ def enter_proposal(
     require(policies.can_enter_proposals(actor, consultation))
     _check_origin(consultation, origin, gathering, organisation)
     made = _number_proposal(consultation, origin=origin, gathering=gathering, organisation=organisation)
-    said = _address_words(made, title, text) | {"purpose": Purpose.TALK, "channel": CHANNELS[origin]}
+    said: dict[str, Any] = _address_words(made, title, text) | {"purpose": Purpose.TALK, "channel": CHANNELS[origin]}
     made.contribution, token = contributions.enter_contribution(
         **said, name=name, email=email, files=files, consent=consent, actor=actor, at=at
     )

@@ -97,7 +97,9 @@ def submit_contribution(
     where = _check_whereabouts(passage, quote, channel, source)
     # A group may share the computer of an office: what it says is not that office's, and waits for its answer.
     speaker = Visitor() if channel != Channel.WEB and isinstance(actor, Officer) else actor
-    who = _name_author(speaker, name) | {"voice": _choose_voice(thread, voice, account_of(speaker)) if review else None}
+    who: dict[str, Any] = _name_author(speaker, name) | {
+        "voice": _choose_voice(thread, voice, account_of(speaker)) if review else None
+    }
     made, token = _create_contribution(thread, _check_kind(kind), text, email=email, at=at, **where, **who)
     withheld = _personal_values(made) | _attach_files(made, files, consent, actor=actor, at=at)
     made.fact = record(_state_new(made, withheld), actor=actor, at=at).event_id
@@ -193,7 +195,7 @@ def report_error(
     thread = _locking.ensure_thread(
         thing=jurisdiction.urn, subject=jurisdiction.urn, purpose=Purpose.ERRORS, jurisdiction=jurisdiction, at=at
     )
-    fields = _name_author(actor, "") | {"path": words.tidy(path)[:LONGEST_PATH]}
+    fields: dict[str, Any] = _name_author(actor, "") | {"path": words.tidy(path)[:LONGEST_PATH]}
     made, token = _create_contribution(thread, Kind.ERROR, text, email=email, at=at, **fields)
     place = jurisdiction.urn
     audit(ErrorReported(tenant=place, subject=place, contribution=made.urn), actor=actor, at=at)
@@ -308,7 +310,11 @@ def _create_contribution(
 
 def _state_new(made: Contribution, withheld: dict[str, str]) -> Fact:
     """Return the fact that tells a new contribution, with its passage and its channel where it has them."""
-    told = _locking.event_fields(made) | {"kind": made.kind, "is_late": made.is_late, "answer_by": made.due_on}
+    told: dict[str, Any] = _locking.event_fields(made) | {
+        "kind": made.kind,
+        "is_late": made.is_late,
+        "answer_by": made.due_on,
+    }
     if made.is_from_web and not made.passage:
         return ContributionSubmitted(**told, withheld=withheld)
     fact = ContributionEntered if made.origin == Origin.ENTERED else ContributionPlaced

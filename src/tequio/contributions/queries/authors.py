@@ -66,7 +66,7 @@ def voice_by_token(token: str) -> Voice | None:
     kept = secret.hash_of(token)
     own = Contribution.objects.filter(token_hash=kept).order_by().values("voice")
     mailed = VoiceLink.objects.filter(token_hash=kept).values("voice")
-    return Voice.objects.filter(pk__in=own.union(mailed)).select_related("thread__jurisdiction").first()
+    return Voice.objects.filter(pk__in=own.union(mailed).order_by()).select_related("thread__jurisdiction").first()
 
 
 def remember_voice(request: HttpRequest, contribution: Contribution, *, at: datetime) -> None:

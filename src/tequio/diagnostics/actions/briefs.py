@@ -8,7 +8,7 @@ from datetime import datetime
 from django.core.exceptions import ValidationError
 
 from tequio.diagnostics import events
-from tequio.diagnostics.models import B, Brief
+from tequio.diagnostics.models import Brief
 from tequio.diagnostics.queries.briefs import standing_briefs
 from tequio.kit.actor import Actor
 from tequio.kit.locking import lock_row, reload_row
@@ -37,7 +37,7 @@ class BriefWorkflow(Workflow[Brief]):
 BRIEF_WORKFLOW = BriefWorkflow()
 
 
-def _lock_brief(brief: B, revision: int | None = None) -> B:
+def _lock_brief[B: Brief](brief: B, revision: int | None = None) -> B:
     """Return a brief as it is stored, or a new one as it came. Those who write briefs in one place take turns.
 
     Raises Refused if somebody deleted it, or saved it since `revision`.
@@ -52,7 +52,7 @@ def _is_unchanged(brief: Brief) -> bool:
     return bool(brief.pk) and reload_row(type(brief).objects, brief.pk).public_data == brief.public_data
 
 
-def _save_brief(brief: B, reason: str, *, actor: Actor, at: datetime) -> B:
+def _save_brief[B: Brief](brief: B, reason: str, *, actor: Actor, at: datetime) -> B:
     """Save a draft, or state a correction. Raises Refused for what its table does not take, or without the reason."""
     try:
         brief.clean_fields(exclude=["jurisdiction"])

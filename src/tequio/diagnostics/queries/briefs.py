@@ -40,7 +40,7 @@ def standing_briefs(kind: type[Brief]) -> QuerySet[Any]:
 def holds_briefs(place: Jurisdiction) -> bool:
     """Tell whether a place has any; one query."""
     first, *others = (one.objects.filter(jurisdiction=place).values("pk") for one in list_kinds().values())
-    return first.union(*others).exists()
+    return first.union(*others).order_by().exists()
 
 
 def resolve_briefs(urns: Iterable[str]) -> dict[str, Resolved]:

@@ -17,7 +17,7 @@ from tequio.catalogue.inventory.queries import lines_for
 from tequio.catalogue.vocab import State
 from tequio.diagnostics import actions
 from tequio.diagnostics.forms import BriefForm
-from tequio.diagnostics.models import B, Brief
+from tequio.diagnostics.models import Brief
 from tequio.diagnostics.queries.briefs import list_kinds
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -29,20 +29,20 @@ from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
 
 
-def find_brief(request: Request, kind: type[B], public_id: str) -> B:
+def find_brief[B: Brief](request: Request, kind: type[B], public_id: str) -> B:
     """Return a brief of the place that this reader may see; 404 otherwise."""
     found: B = get_object_or_404(lines_for(request.actor, request.jurisdiction, kind), public_id=public_id)
     return found
 
 
-def find_published_brief(request: Request, kind: type[B], public_id: str) -> B:
+def find_published_brief[B: Brief](request: Request, kind: type[B], public_id: str) -> B:
     """Return a brief whose files are open data; 404 otherwise."""
     if (found := find_brief(request, kind, public_id)).state != State.PUBLISHED:
         raise Http404
     return found
 
 
-def find_brief_to_write(request: Request, kind: type[B], public_id: str) -> B:
+def find_brief_to_write[B: Brief](request: Request, kind: type[B], public_id: str) -> B:
     """Return a brief that this reader may change; without an id, a new one."""
     found = find_brief(request, kind, public_id) if public_id else kind(jurisdiction=request.jurisdiction)
     require(actions.BRIEF_WORKFLOW.can_change(request.actor, found))

@@ -45,7 +45,7 @@ def comment(world: SimpleNamespace, document: Document, at: datetime) -> Contrib
 def is_done(act: Callable[[], object]) -> bool:
     try:
         act()
-    except (Denied, Refused):
+    except Denied, Refused:
         return False
     return True
 

@@ -75,7 +75,7 @@ def _is_scanned(page: Any, ink: _Ink) -> bool:
             ink.measure(page.obj.Contents, resources, 1)
     except TimeoutError:
         return bool(len(resources.get("/XObject", ()))) or "/Font" not in resources
-    except (pikepdf.PdfError, ValueError, TypeError, LookupError, RecursionError):
+    except pikepdf.PdfError, ValueError, TypeError, LookupError, RecursionError:
         return True
     if not ink.has_text:
         return ink.has_shapes or ink.pictures > 0

@@ -199,5 +199,5 @@ def _guess_extension(head: bytes) -> str:
     """Return the extension that puremagic would give, empty if it knows none."""
     try:
         return str(puremagic.from_string(head))
-    except (puremagic.PureError, ValueError):
+    except puremagic.PureError, ValueError:
         return ""

@@ -38,7 +38,7 @@ class Retelling:
         values = told["session"] | {"starts_at": self.start}
         self.session = sessions.draft_session(body=self.body, values=values, with_waiting=False, **self.who)
         self.by = {"session": self.session, **self.who}
-        self.noting = self.by | {"when": self.start}
+        self.noting: dict[str, Any] = self.by | {"when": self.start}
         self.items: dict[str, Item] = {one.mark: one for one in self.session.items.all()}
         self.papers: dict[str, Paper] = {}
 

@@ -63,7 +63,7 @@ class WordsForm(RefusableForm):
             if tidy(text) != act.words.get(name, ""):
                 self.add_error(name, _("What is saved now: “%(text)s”") % {"text": act.words.get(name, "")})
         self.data = self.data.copy()  # type: ignore[attr-defined]
-        self.data["revision"] = act.revision  # type: ignore[index]
+        self.data["revision"] = act.revision
 
 
 class SheetForm(RefusableForm):
@@ -121,4 +121,4 @@ class AddendumForm(RefusableForm):
     def renumber(self, number: int) -> None:
         """Carry the number that the addendum would have now."""
         self.data = self.data.copy()  # type: ignore[attr-defined]
-        self.data["number"] = number  # type: ignore[index]
+        self.data["number"] = number

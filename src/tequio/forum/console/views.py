@@ -68,7 +68,12 @@ def _show_console(request: Any, board: queries.Board, form: forms.NoteForm | Non
     tools = {column: [offer(do) for do in names if do != "matter" or board.general] for column, names in _TOOLS.items()}
     told = json.dumps(offering.describe_for_script(board), ensure_ascii=False)
     spare = queries.Person("spare", "", "{who}", {})
-    said = showing.describe_page(board) | {"tools": tools, "count": offer("count"), "told": told, "spare": spare}
+    said: dict[str, Any] = showing.describe_page(board) | {
+        "tools": tools,
+        "count": offer("count"),
+        "told": told,
+        "spare": spare,
+    }
     said["second_call"] = showing.address_second_call(board.session)
     said["may_correct"] = not board.session.sealed_at
     said["early_until"] = _find_day_ahead(board.session)

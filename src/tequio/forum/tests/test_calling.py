@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-import email
+import email.policy
 from datetime import UTC, date, datetime, timedelta
 from io import BytesIO
 from types import SimpleNamespace
@@ -72,7 +72,7 @@ def deliver(at: datetime) -> dict[str, Any]:
 
 
 def read_invitation(message: Any) -> tuple[str, Any]:
-    parts = email.message_from_bytes(message.message().as_bytes(linesep="\r\n")).walk()
+    parts = email.message_from_bytes(message.message(policy=email.policy.SMTP).as_bytes()).walk()
     part: Any = next(one for one in parts if one.get_content_type() == "text/calendar")
     calendar = read_calendar(part.get_payload(decode=True))
     assert part.get_param("method") == calendar["method"]

@@ -163,7 +163,7 @@ def withdraw_nomination(request: Request, public_id: str) -> HttpResponse:
 def _answer_holder(
     request: Request, holder: Holder, form: RefusableForm, action: Callable[..., Holder], title: str, **more: Any
 ) -> HttpResponse:
-    words = {"lede": holder} | more
+    words: dict[str, Any] = {"lede": holder} | more
     return answer_form(
         request, form, partial(action, holder=holder), title=title, back=_link_seat(holder.seat), **words
     )

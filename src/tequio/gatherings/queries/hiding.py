@@ -3,15 +3,11 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Hashable, Mapping
-from typing import TypeVar
 
 from tequio.kit.suppression import LEAST
 
-R = TypeVar("R", bound=Hashable)
-C = TypeVar("C", bound=Hashable)
 
-
-def pool_small(counts: Mapping[R, int], begun: Collection[R] = (), least: int = LEAST) -> set[R]:
+def pool_small[R: Hashable](counts: Mapping[R, int], begun: Collection[R] = (), least: int = LEAST) -> set[R]:
     """Return what must be told as one: what is `begun`, what is small, and the smallest beside it until it is not."""
     pool = {*begun, *(key for key, count in counts.items() if 0 < count < least)}
     for key in sorted(counts, key=counts.__getitem__):
@@ -20,7 +16,9 @@ def pool_small(counts: Mapping[R, int], begun: Collection[R] = (), least: int = 
     return pool
 
 
-def find_hidden_block(cells: Mapping[tuple[R, C], int], least: int = LEAST) -> tuple[set[R], set[C]]:
+def find_hidden_block[R: Hashable, C: Hashable](
+    cells: Mapping[tuple[R, C], int], least: int = LEAST
+) -> tuple[set[R], set[C]]:
     """Return the rows and the columns at whose crossings nothing is told. No whole row or column may be small.
 
     The block holds every small cell, and each of its own rows and columns sums `least` or more. Those sums are all that

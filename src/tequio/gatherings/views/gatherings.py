@@ -138,7 +138,9 @@ def _answer_report(request: Request, found: Gathering, host: queries.Host | None
     form = forms.ReportForm(data, gathering=found, host=host)
     tables = (*forms.rows_of(found, data, offered), *forms.task_rows(found, data))
     if "more" not in request.POST and form.is_valid() and all(one.is_valid() for one in tables):
-        told = form.arguments | {name: one.cleaned_data for name, one in zip(_PARTS, tables, strict=False)}
+        told: dict[str, Any] = form.arguments | {
+            name: one.cleaned_data for name, one in zip(_PARTS, tables, strict=False)
+        }
         with form.showing_refusals():
             publish = host.report if host else actions.report_gathering
             publish(gathering=found, **told, actor=request.actor, at=clock.now())

@@ -110,7 +110,7 @@ def edit_map(request: Request, work: Map) -> HttpResponse:
 
 
 def _save_map(request: Request, form: MapForm) -> HttpResponse:
-    said = form.arguments | {"actor": request.actor, "at": now()}
+    said: dict[str, Any] = form.arguments | {"actor": request.actor, "at": now()}
     if form.item.pk:
         work = actions.WORKFLOW.change(item=form.item, **said)
     else:

@@ -26,7 +26,7 @@ def write_results_pdf(report: PilotReport, at: datetime) -> bytes:
         blocks += [Heading(str(heading)), Paragraph(text)] if text else []
     paper = Paper(
         title=report.title,
-        language=translation.get_language(),
+        language=translation.get_language() or settings.LANGUAGE_CODE,
         dated=day.isoformat(),
         header=f"{NAME} · {place.name}" if report.is_public else _("Draft"),
         address=settings.BASE_URL + report.get_absolute_url() if report.is_public else "",

@@ -46,7 +46,7 @@ def tell_team(heard: Heard) -> None:
 
 
 def _write_about(offer: Handover, template: str, accounts: Iterable[int | None]) -> None:
-    for one in User.objects.filter(pk__in=list(accounts)):
+    for one in User.objects.filter(pk__in=[pk for pk in accounts if pk is not None]):
         queue_letter(write_letter(to=one.email, template=template, context={"offer": offer}, place=offer.jurisdiction))
 
 

@@ -38,7 +38,8 @@ def tell_part(plan: ActionPlan, told: Told, who: Told) -> None:
 
 def tell_team(plan: ActionPlan, told: Told, who: Told) -> None:
     """Answer the newest call with a team, and give it the newest mentor."""
-    call, mentor = (kind.objects.filter(jurisdiction=plan.jurisdiction).latest("pk") for kind in (Challenge, Mentor))
+    call = Challenge.objects.filter(jurisdiction=plan.jurisdiction).latest("pk")
+    mentor = Mentor.objects.filter(jurisdiction=plan.jurisdiction).latest("pk")
     with clock.frozen(who["at"]):  # the call was open then
         team = _publish_told(plan, Team, {**told, "challenge": call}, who)
     for email, said in told["members"].items():

@@ -144,7 +144,7 @@ class Space(WorkKind):
 
     @property
     def is_remote(self) -> bool:
-        return self.presence != Presence.IN_PERSON
+        return bool(self.presence != Presence.IN_PERSON)
 
     @property
     def lacks_link(self) -> bool:

@@ -41,7 +41,7 @@ def show_answer(request: Request, asking: Asking, answer: Answer) -> dict[str, A
     return {
         "answer": answer,
         "rows_page": shown,
-        "rows": [list(map(_show_value, answer.columns, row)) for row in shown],
+        "rows": [list(map(_show_value, answer.columns, row, strict=False)) for row in shown],
         "extent": say_extent(answer),
         "lacks_order": len(answer.rows) > 1 and lacks_order(asking.sql),
         "files": [Link(text, asking.address(name, ending)) for ending, text in FILES.items() if has_files],

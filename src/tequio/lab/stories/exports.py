@@ -95,7 +95,7 @@ def write_pdf(story: Story, figures: Figures, visitor: str) -> bytes:
         "summary": story.summary,
         "byline": " · ".join(filter(None, (story.credit, day(dated), origin))),
         "header": f"{NAME} · {story.jurisdiction.name}",
-        "language": get_language().split("-")[0],
+        "language": (get_language() or settings.LANGUAGE_CODE).split("-")[0],
         "dated": dated.isoformat(),
         "address": address,
         "qr": draw_qr(address, "svg").decode(),

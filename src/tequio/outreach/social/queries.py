@@ -114,7 +114,9 @@ def describe_networks(report: SocialReport) -> Iterator[Told]:
     doubted = find_doubted(report)
     for network, name in NETWORKS.items():
         figures = [Figure(**one) for one in report.figures if one["network"] == network]
-        rows = [_describe_figure(one) | {"is_doubted": (network, one.label, one.metric) in doubted} for one in figures]
+        rows: list[dict[str, Any]] = [
+            _describe_figure(one) | {"is_doubted": (network, one.label, one.metric) in doubted} for one in figures
+        ]
         totals = [one for one in rows if one["figure"].part == Part.WHOLE]
         posts = [
             post

@@ -120,7 +120,7 @@ class Body:
     def _write_row(self, row: Row, widths: Iterable[int]) -> str:
         told = "<w:cantSplit/>" * (not row.may_break) + "<w:tblHeader/>" * row.is_head
         told += f'<w:trHeight w:val="{round(row.height * 20)}"/>' if row.height else ""
-        return f"<w:tr><w:trPr>{told}</w:trPr>{''.join(map(self._write_cell, row.cells, widths))}</w:tr>"
+        return f"<w:tr><w:trPr>{told}</w:trPr>{''.join(map(self._write_cell, row.cells, widths, strict=False))}</w:tr>"
 
     def _write_cell(self, cell: Cell, width: int) -> str:
         told = f'<w:tcW w:w="{width}" w:type="dxa"/>{_CELLS[cell.look]}'

@@ -45,7 +45,7 @@ def read_words(content: bytes, pages: Mapping[int, bool], tesseract: str) -> dic
 
     `pages` says of each whether Tesseract reads it too.
     """
-    with _ask_painter(content, {"read": dict(pages), "tesseract": tesseract}) as answers:
+    with _ask_painter(content, {"read": {**pages}, "tesseract": tesseract}) as answers:
         return {number: json.loads(path.read_bytes()) for number, path in answers.items()}
 
 

@@ -77,7 +77,7 @@ def find_tesseract() -> str | None:
         done = subprocess.run(  # noqa: S603 (a program of the system)
             [program, "--list-langs"], stdin=subprocess.DEVNULL, capture_output=True, check=False, timeout=10, env={}
         )
-    except (OSError, subprocess.SubprocessError):
+    except OSError, subprocess.SubprocessError:
         return None
     return program if b"spa" in done.stdout.split() else None
 

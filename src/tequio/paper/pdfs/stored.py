@@ -6,7 +6,7 @@ import json
 import math
 from collections.abc import Sequence
 from dataclasses import astuple
-from typing import Any, TypeVar
+from typing import Any
 
 from tequio.paper.blocks import Block, Content, Grid, Words
 from tequio.paper.package import Unreadable, writable
@@ -17,7 +17,6 @@ _VERSION = 1
 _ASIDE = ("header", "footer", "footnote")
 _REMARKS = ("footnote-aside", "scan-read", "scan-unread")
 _MOST_COLUMNS = 1_000
-T = TypeVar("T")
 
 
 def write_content(content: Content, pages: int) -> bytes:
@@ -86,7 +85,7 @@ def _read_grid(said: Any, styles: Sequence[Style], pages: int, depth: int) -> Gr
     return grid
 
 
-def _check_choice(value: T, choices: Sequence[T]) -> T:
+def _check_choice[T](value: T, choices: Sequence[T]) -> T:
     if value not in choices:
         raise ValueError(value)
     return value

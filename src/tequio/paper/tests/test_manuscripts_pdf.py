@@ -62,7 +62,7 @@ def test_no_word_is_lost_or_moved_whatever_the_text_is_made_of() -> None:
     for _round in range(3):
         texts = [" ".join(chance.choices(words, k=chance.randint(3, 60))) + "." for _block in range(25)]
         marks = chance.choices(["", "", "- ", "= ", "== "], k=len(texts))
-        source = "#set text(hyphenate: false)\n" + "\n\n".join(map(str.__add__, marks, texts))
+        source = "#set text(hyphenate: false)\n" + "\n\n".join(map(str.__add__, marks, texts, strict=False))
 
         copy = read_pdf_copy(typst.compile(source.encode()))
 

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import datetime
-from typing import ClassVar, TypeVar
+from typing import ClassVar
 
 from django.db import transaction
 from django.utils.translation import gettext as _
@@ -15,10 +15,8 @@ from tequio.people.actions.workflow import Workflow
 from tequio.people.models import Publishable
 from tequio.record.actions import audit
 
-K = TypeVar("K", bound=Publishable)
 
-
-class ErasableWorkflow(Workflow[K]):
+class ErasableWorkflow[K: Publishable](Workflow[K]):
     """The life of a kind with a column `is_kept`. Its `prepare` and `list_warnings` also know the step "erase"."""
 
     erased: ClassVar[type[Trace]]  # what was kept of it was erased later

@@ -139,7 +139,7 @@ def correct_office(*, office: Office, title: str, reason: str = "", actor: Actor
     reason = take_reason(reason)
     office.corrections.append({"on": place.day_of(at).isoformat(), "was": was, "reason": reason})
     office.save()
-    cited = {"was": hash_text(was), "text": hash_text(office.title), "why": hash_text(reason)}
+    cited: dict[str, Any] = {"was": hash_text(was), "text": hash_text(office.title), "why": hash_text(reason)}
     named: dict[str, Any] = {"tenant": place.urn, "subject": place.urn, "office": office.urn}
     record(OfficeCorrected(**named | cited, institution=institution.urn), actor=actor, at=at)
     return office

@@ -7,7 +7,7 @@ from copy import copy
 from dataclasses import fields
 from datetime import datetime
 from itertools import dropwhile
-from typing import Any, ClassVar, Generic, TypeVar
+from typing import Any, ClassVar
 
 from django.conf import settings
 from django.db import transaction
@@ -27,11 +27,8 @@ from tequio.people.policies import coordinates
 from tequio.record.actions import audit, record
 from tequio.record.queries import entries_of
 
-T = TypeVar("T", bound=Publishable)
-E = TypeVar("E", bound=Event)
 
-
-class Workflow(Generic[T]):
+class Workflow[T: Publishable]:
     """The policies and actions of one kind of `Publishable`. A kind names its events, and overrides what is its own.
 
     Every action locks the row, asks its policy and states one fact. Once more changes nothing.
@@ -294,7 +291,7 @@ class Workflow(Generic[T]):
         audit(self.build_event(self.drafted, item, after={"title": str(item)}), actor=actor, at=at)
         return item
 
-    def build_event(self, kind: type[E], item: T, **more: Any) -> E:
+    def build_event[E: Event](self, kind: type[E], item: T, **more: Any) -> E:
         """Return an event about an item, with the fields that it asks for."""
         asked = {one.name for one in fields(kind)}
         known: dict[str, Any] = {"text": lambda: self.hash_words(item), "why": hash_text(item.reason)}

@@ -64,9 +64,9 @@ class Jurisdiction(models.Model):
         return self.name
 
     @classmethod
-    def from_db(cls, *row: Any, **how: Any) -> Jurisdiction:
+    def from_db(cls, *row: Any, fetch_mode: Any = None, **how: Any) -> Jurisdiction:
         """Read a place, and with it which links to it lead on."""
-        place = super().from_db(*row, **how)
+        place = super().from_db(*row, fetch_mode=fetch_mode, **how)
         if {"slug", "unused_parts"} <= vars(place).keys():
             note_unused(place.slug, place.unused_parts)
         return place

@@ -53,7 +53,7 @@ class Publishable(models.Model):
 
     is_kept: Any  # a column only of the kinds that have an `ErasableWorkflow`
 
-    objects: ClassVar[models.Manager[Any]] = models.Manager()
+    objects: ClassVar[models.Manager[Self]] = models.Manager()
 
     class Meta:
         abstract = True

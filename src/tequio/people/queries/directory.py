@@ -7,7 +7,7 @@ from collections.abc import Collection, Iterable, Iterator
 from dataclasses import dataclass
 from datetime import date
 from itertools import combinations
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Case, F, Prefetch, Q, QuerySet, Value, When
 
@@ -31,7 +31,6 @@ from tequio.people.vocab import OrganisationState, OutreachResult
 
 # A word that so many names share tells nothing apart.
 COMMON = 25
-T = TypeVar("T")
 
 
 def directory_of(
@@ -212,7 +211,7 @@ def suggestions_of(jurisdiction: Jurisdiction) -> list[Suggestion]:
     return pairs
 
 
-def _find_similar_pairs(rows: Iterable[tuple[T, list[str]]]) -> Iterator[tuple[T, T]]:
+def _find_similar_pairs[T](rows: Iterable[tuple[T, list[str]]]) -> Iterator[tuple[T, T]]:
     """Yield the pairs with alike names, comparing only those that share a word which tells something."""
     known = list(rows)
     holders: dict[str, set[int]] = defaultdict(set)

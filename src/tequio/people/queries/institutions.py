@@ -266,12 +266,20 @@ def _probe_columns(relations: Iterable[ForeignObjectRel], keys: list[int]) -> It
         return [bool(found) for found in cursor.fetchone()]
 
 
+def _list_required(model: type[Model], depth: int = 5) -> list[str]:
+    """Return the paths to the rows without which a row of a model cannot be."""
+    keys = [one for one in model._meta.concrete_fields if depth and isinstance(one, ForeignKey) and not one.null]
+    further = (f"{one.name}__{path}" for one in keys for path in _list_required(one.related_model, depth - 1))
+    return [*(one.name for one in keys), *further]
+
+
 def _find_wholes(rows: QuerySet[Any]) -> QuerySet[Any]:
     """Return the rows themselves if they have a page, or else the things with a page that they belong to."""
     keys = [one for one in rows.model._meta.concrete_fields if isinstance(one, ForeignKey)]
     above = next((one for one in keys if not one.null), None)
+    joined = rows.select_related(*_list_required(rows.model)) if above else rows
     if hasattr(rows.model, "edit_link"):
-        return rows.select_related().prefetch_related(*(one.name for one in keys if one.null))
+        return joined.prefetch_related(*(one.name for one in keys if one.null))
     if above is None or (hasattr(rows.model, "get_absolute_url") and not hasattr(rows.model, "HAS_PRIVATE_PAGE")):
-        return rows.select_related()
+        return joined
     return _find_wholes(above.related_model._base_manager.filter(pk__in=rows.values(above.attname)))

@@ -80,7 +80,8 @@ class Provider:
             "email_verified": True,
         }
         told = {name: value for name, value in (said | self.claims).items() if value is not None}
-        return jwt.encode(told, self.signer, algorithm="RS256", headers=self.header)
+        key = self.signer and jwt.Key.load(self.signer, "RS256")
+        return jwt.encode(told, key, algorithm="RS256", headers=self.header)
 
     def answer(self, way: str) -> Any:
         """Answer what is asked by GET."""

@@ -68,7 +68,7 @@ def test_a_second_step_is_still_asked(world: SimpleNamespace, provider: Provider
         {"email": None},
         {"email": "nadie@nl.example"},
     ],
-    ids=lambda claims: "-".join(map(str, *claims.items())),
+    ids=lambda claims: "-".join(map(str, *claims.items(), strict=False)),
 )
 def test_what_the_provider_does_not_prove_opens_nothing(
     world: SimpleNamespace, provider: Provider, claims: dict[str, Any]
@@ -362,3 +362,12 @@ def test_each_claim_of_a_token_must_hold_and_the_account_be_in_use(world: Simple
     for is_active in (False, True):
         User.objects.update(is_active=is_active)
         assert ("_auth_user_id" in enter(provider).session) is SocialAccount.objects.exists() is is_active
+
+
+def test_whoever_has_no_password_can_set_up_a_second_step(world: SimpleNamespace, provider: Provider) -> None:
+    client = enter(provider)
+    user = client.get("/mi-cuenta/").wsgi_request.user
+    user.set_unusable_password()
+    user.save()
+
+    assert enter(provider).get("/cuenta/2fa/totp/activate/").status_code == 200

@@ -126,11 +126,11 @@ def _describe_organisation(organisation: Organisation) -> list[tuple[str, str]]:
         (_("What it does"), said["about"]),
         (_("Topics"), said["topics"]),
         (_("Priority groups that it works with"), "\n".join(groups)),
-        (_("Gender perspective"), yesno(said["has_gender_focus"], _("Yes,No"))),
+        (_("Gender perspective"), str(yesno(said["has_gender_focus"], _("Yes,No")))),
         (_("How it would like to collaborate"), said["framework"]),
         (_("Web page"), said["website"]),
         (_("Contact point"), said["contact_label"]),
-        (_("It agrees to publish its e-mail"), yesno(said["shows_contact"], _("Yes,No"))),
+        (_("It agrees to publish its e-mail"), str(yesno(said["shows_contact"], _("Yes,No")))),
     ]
 
 

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
-from typing import TypeVar
 
 from tequio.paper.text import Line, Passage, flat
 from tequio.planreader.dates import find_time, is_date, read_days, read_time, read_typed
@@ -14,7 +13,6 @@ from tequio.planreader.prose.labels import fold_label, guess_column, split_label
 from tequio.planreader.prose.paragraphs import Paragraph
 from tequio.planreader.prose.runs import name_column_of
 
-Dated = TypeVar("Dated", DraftCommitment, DraftMilestone)
 Steps = list[tuple[int, DraftMilestone]]
 """Each step with the number of its paragraph."""
 
@@ -114,7 +112,7 @@ def read_step(one: Paragraph, notes: Notes) -> DraftMilestone:
     return DraftMilestone(label, text, start, end, (), (), None, place_of(one.passage))
 
 
-def set_dates(thing: Dated, shown: Paragraph, notes: Notes) -> Dated:
+def set_dates[Dated: (DraftCommitment, DraftMilestone)](thing: Dated, shown: Paragraph, notes: Notes) -> Dated:
     """Return a commitment or a step with the date of a paragraph: its deadline, unless it says more."""
     value = read_value(shown)
     start, end = read_time(value if is_date(value) else find_time(value) or value, notes)
@@ -125,7 +123,7 @@ def set_dates(thing: Dated, shown: Paragraph, notes: Notes) -> Dated:
     return replace(thing, start=start if is_span else thing.start, end=end) if end and end.on else thing
 
 
-def retype_dates(thing: Dated, typed: Mapping[str, str]) -> Dated:
+def retype_dates[Dated: (DraftCommitment, DraftMilestone)](thing: Dated, typed: Mapping[str, str]) -> Dated:
     """Return a commitment or a step with the start and the end that were typed; an empty one is taken away."""
     days = {name: read_typed(typed[name]) or (None, None) for name in ("start", "end") if name in typed}
     start, end = days.get("start", [thing.start])[0], days.get("end", [thing.end])[-1]

@@ -9,7 +9,6 @@ from dataclasses import dataclass, replace
 from functools import cached_property
 from itertools import accumulate, pairwise
 from math import log, sqrt
-from typing import TypeVar
 
 from tequio.paper.text import flat
 from tequio.planreader.dates import is_date
@@ -25,8 +24,6 @@ from tequio.planreader.prose.labels import (
 )
 from tequio.planreader.prose.paragraphs import LONGEST_TITLE, Paragraph, select_within
 from tequio.planreader.prose.runs import CHAPTER, Opening, Run
-
-T = TypeVar("T")
 
 _CALLED = {
     "commitment": 4.0,
@@ -221,7 +218,7 @@ def _name_label(one: Paragraph) -> str:
     return one.label or one.mark.shape
 
 
-def _count_share(things: Iterable[T], test: Callable[[T], object]) -> float:
+def _count_share[T](things: Iterable[T], test: Callable[[T], object]) -> float:
     passed = [bool(test(one)) for one in things]
     return sum(passed) / len(passed) if passed else 0.0
 

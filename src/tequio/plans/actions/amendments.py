@@ -157,7 +157,9 @@ def _take_parts(leaf: Milestone, steps: Sequence[_Said]) -> list[dict[str, Any]]
     """Return the parts of a milestone: together they promise no less, and none gains time."""
     if len(steps) < 2:
         raise Refused(None, _("Write at least two parts."))
-    parts = [_take_step(one) | {"unit": leaf.unit, "means": "", "name": "", "typed_post": ""} for one in steps]
+    parts: list[dict[str, Any]] = [
+        _take_step(one) | {"unit": leaf.unit, "means": "", "name": "", "typed_post": ""} for one in steps
+    ]
     for part in parts:
         if part["end"] is None:
             part |= {"start": leaf.start, "end": leaf.end, "precision": leaf.precision}

@@ -8,7 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping, Sequence
 from datetime import datetime
 from decimal import Decimal
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db import models, transaction
 from django.utils.translation import gettext_lazy as _
@@ -31,8 +31,6 @@ from tequio.plans.models import (
     Objective,
 )
 from tequio.plans.vocab import DATES, FROZEN, Horizon, Section, State
-
-Node = TypeVar("Node", Objective, MilestoneGroup, KeyAction, Milestone)
 
 OBJECTIVE = ("order", "horizon", "text", "due", "precision", "due_text")
 GROUP = ("order", "title", "objective")
@@ -286,7 +284,9 @@ def reorder_tree(
     )
 
 
-def _prepare_node(model: type[Node], given: Node | None, commitment: Commitment) -> Node:
+def _prepare_node[Node: (Objective, MilestoneGroup, KeyAction, Milestone)](
+    model: type[Node], given: Node | None, commitment: Commitment
+) -> Node:
     """Return the row to write: the commitment's own, or a new one at the end."""
     if given is None:
         last = model._default_manager.filter(commitment=commitment).aggregate(last=models.Max("order"))["last"] or 0
@@ -294,7 +294,9 @@ def _prepare_node(model: type[Node], given: Node | None, commitment: Commitment)
     return lock_row(model._default_manager.filter(commitment=commitment), given.pk)
 
 
-def _apply_values(node: Node, names: Sequence[str], values: Mapping[str, Any]) -> tuple[dict[str, Any], dict[str, Any]]:
+def _apply_values[Node: (Objective, MilestoneGroup, KeyAction, Milestone)](
+    node: Node, names: Sequence[str], values: Mapping[str, Any]
+) -> tuple[dict[str, Any], dict[str, Any]]:
     before = _node_values(node, names)
     for name in names:
         if name in values:

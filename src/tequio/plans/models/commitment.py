@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from datetime import date
-from typing import Self, TypeVar
+from typing import Self
 
 from django.db import models
 from django.utils.translation import gettext_lazy as _
@@ -18,10 +18,9 @@ from tequio.plans.vocab import Assured, Movers, PublicationKind, Schedule, State
 from tequio.record import queries as record
 
 PRECISIONS = [(one.value, one.value) for one in month.Precision]
-_Plan = TypeVar("_Plan", bound="ActionPlan")
 
 
-class PlanQuerySet(models.QuerySet[_Plan]):
+class PlanQuerySet[P: ActionPlan](models.QuerySet[P]):
     """Plans by their dates."""
 
     def not_ended(self, on: date) -> Self:

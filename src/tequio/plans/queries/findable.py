@@ -91,7 +91,7 @@ def _read_headed_texts(commitments: list[Commitment]) -> dict[int, list[str]]:
     rows = actions.values_list("commitment", "order", "title", "objective")
     found: dict[int, list[str]] = {one.pk: [] for one in commitments}
     for key, _order, heading, text in sorted(
-        rows.union(sections.values_list("commitment", "order", "heading", "text"))
+        rows.union(sections.values_list("commitment", "order", "heading", "text")).order_by()
     ):
         found[key].append(f"{heading}\n{text}")
     return found

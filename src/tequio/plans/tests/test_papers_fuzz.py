@@ -60,7 +60,7 @@ def test_any_cell_may_hold_anything(papers: dict[str, bytes], cells: list[Any]) 
         page = book.worksheets[sheet % sheets(papers["book"])]
         try:
             page.cell(row, column).value = value
-        except (ValueError, openpyxl.utils.exceptions.IllegalCharacterError):
+        except ValueError, openpyxl.utils.exceptions.IllegalCharacterError:
             continue
     held = BytesIO()
     book.save(held)

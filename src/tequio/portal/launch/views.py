@@ -83,7 +83,7 @@ def invite_team(request: Request, public_id: str) -> HttpResponse:
         "other_gaps": {one.sentence: one for one in gaps if not one.invites}.values(),
         "verifiers": queries.list_verifiers(place, now()),
         "names": InstitutionNames(place).titles,
-        "prints_mail": settings.EMAIL_BACKEND.endswith("console.EmailBackend"),
+        "prints_mail": settings.MAILERS["default"]["BACKEND"].endswith("console.EmailBackend"),
     }
     return _answer_step(request, launch, Step.PEOPLE, form, actions.invite_people, **context)
 

@@ -44,7 +44,7 @@ def build_act(ruling: Ruling, *, is_draft: bool = False) -> Paper:
     )
     return Paper(
         _("Ruling: %(title)s") % told,
-        get_language(),
+        get_language() or settings.LANGUAGE_CODE,
         told["ruled_on"],
         header=_("Draft") if is_draft else told["title"],
         footer=ruling.urn,
@@ -73,7 +73,7 @@ def build_addendum(ruling: Ruling) -> Paper:
     )
     return Paper(
         _("Addendum %(number)s to the ruling: %(title)s") % told,
-        get_language(),
+        get_language() or settings.LANGUAGE_CODE,
         told["ruled_on"],
         header=told["title"],
         footer=ruling.urn,
@@ -317,6 +317,6 @@ def build_diploma(ruling: Ruling, award: Told, *, person: str = "") -> Diploma:
         verify=_("Anybody can verify this diploma at %(address)s") % {"address": address},
         code=award["code"],
         address=address,
-        language=get_language(),
+        language=get_language() or settings.LANGUAGE_CODE,
         dated=told["ruled_on"],
     )

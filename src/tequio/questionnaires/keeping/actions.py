@@ -69,7 +69,7 @@ def replace_response(*, correction: Response, actor: Actor, at: datetime) -> Non
         merge_responses(kept=correction, others=[earlier], actor=SYSTEM, at=at)
     if not (earlier and questionnaire.is_public):
         return
-    told = {"response": correction.urn, "earlier": earlier.urn, "why": hash_text(correction.reason)}
+    told: dict[str, Any] = {"response": correction.urn, "earlier": earlier.urn, "why": hash_text(correction.reason)}
     record(ResponseCorrected(**_name_questionnaire(questionnaire) | told), actor=actor, at=at)
 
 

@@ -59,9 +59,9 @@ def solve(readings: Sequence[Reading], blur: int = 4) -> list[set[int]]:
     """Return the sizes that the group may have had at each reading; a figure is at most `blur` from the truth."""
     worlds = [list_worlds(total, told, blur) for total, told in readings]
     for at in range(1, len(worlds)):
-        worlds[at] = [one for one in worlds[at] if any(all(map(le, old, one)) for old in worlds[at - 1])]
+        worlds[at] = [one for one in worlds[at] if any(all(map(le, old, one, strict=False)) for old in worlds[at - 1])]
     for at in reversed(range(len(worlds) - 1)):
-        worlds[at] = [one for one in worlds[at] if any(all(map(le, one, new)) for new in worlds[at + 1])]
+        worlds[at] = [one for one in worlds[at] if any(all(map(le, one, new, strict=False)) for new in worlds[at + 1])]
     return [{one[GROUP] for one in possible} for possible in worlds]
 
 

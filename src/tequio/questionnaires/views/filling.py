@@ -259,7 +259,7 @@ def _show_answers(sitting: Sitting) -> HttpResponse:
     asked = sitting.pages.asked_codes
     shown = [one for one in sitting.pages.answers if response.is_submitted or one.question.code in asked]
     answers = [(response.question_text(one.question), one) for one in shown]
-    told = _describe_response(sitting) | {
+    told: dict[str, Any] = _describe_response(sitting) | {
         "may_correct": policies.can_correct_here(sitting.request.actor, response, sitting.owner, clock.now()),
         "correction": response.merged_into_id and Response.objects.filter(corrects=response).exclude(sha256="").first(),
     }

@@ -166,7 +166,7 @@ def _sentence(stated: Stated, known: Mapping[str, Resolved], actor: str) -> str:
     try:
         values = {key: _value_in_words(event, key, value, known) for key, value in stated.data.items()} | who
         return fill_sentence(event.sentence, values)
-    except (KeyError, TypeError, ValueError):  # altered bytes may lack what the sentence needs
+    except KeyError, TypeError, ValueError:  # altered bytes may lack what the sentence needs
         return stated.type
 
 

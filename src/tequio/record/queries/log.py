@@ -205,7 +205,7 @@ def published_entry(standing: Standing) -> bytes | None:
     try:
         size = checkpoint.Checkpoint.parse(Note.parse(store.read(CHECKPOINT)).text).size
         return next(Reader(store, size).entries(standing.index, standing.index + 1), None)
-    except (OSError, Broken, Malformed):
+    except OSError, Broken, Malformed:
         return None
 
 
@@ -225,7 +225,7 @@ def read_unsigned(number: int, size: int) -> Checkpoint | None:
         if log is None or found is None or not 0 < size <= found[0].size:
             return None
         root = merkle.root(Reader(store_of(log), found[0].size).nodes, size)
-    except (OSError, Broken, Malformed, Unverified):
+    except OSError, Broken, Malformed, Unverified:
         return None
     return Checkpoint(log=log, size=size, ends=log.base + size, root=root)
 

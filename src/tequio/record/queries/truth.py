@@ -136,7 +136,7 @@ class Published:
         if (base, tile) not in self._tiles:
             try:
                 self._tiles[base, tile] = tree.tile(0, tile)
-            except (OSError, Broken):
+            except OSError, Broken:
                 self._tiles[base, tile] = b""
         return self._tiles[base, tile]
 
@@ -144,7 +144,7 @@ class Published:
 def _open_tree(store: Folder) -> Reader | None:
     try:
         return Reader(store, checkpoint.Checkpoint.parse(Note.parse(store.read(CHECKPOINT)).text).size)
-    except (OSError, Malformed):
+    except OSError, Malformed:
         return None
 
 
@@ -166,7 +166,7 @@ def deleted_entry(event_id: UUID) -> Entry | None:
 def _make_row(entry: bytes | None, idx: int) -> Entry | None:
     """Return a published entry as the row that the database should have; it has no key, and is not saved."""
     stated = read_leaf(entry) if entry else None
-    if stated is None or stated.moment is None:
+    if entry is None or stated is None or stated.moment is None:
         return None
     return Entry(
         event_id=UUID(stated.id),

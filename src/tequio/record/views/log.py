@@ -151,7 +151,7 @@ def cosignatures(request: HttpRequest) -> HttpResponse:
         return _answer_text("a cosignature is one line\n", 413)
     try:
         taken = cosigning.accept(log, body.decode("utf-8"))
-    except (Malformed, UnicodeDecodeError):
+    except Malformed, UnicodeDecodeError:
         return _answer_text("not a signature line\n", 400)
     return _answer_text("taken\n", 200) if taken else _answer_text("no witness of this log signed this\n", 403)
 

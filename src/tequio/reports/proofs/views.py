@@ -35,7 +35,9 @@ def download_pack(request: Request) -> HttpResponseBase:
     if not request.jurisdiction.follows_ogp:
         raise Http404
     offered = {_name_language(code): code for code, _name in settings.LANGUAGES}
-    asked = (request.GET.get("idioma") or translation.get_language()).lower().replace("_", "-")
+    asked = (
+        (request.GET.get("idioma") or translation.get_language() or settings.LANGUAGE_CODE).lower().replace("_", "-")
+    )
     language = offered.get(asked) or offered.get(asked.partition("-")[0])
     limit = _LIMITS.get(request.GET.get("mb") or str(MOST_MEGABYTES))
     if not (language and limit):

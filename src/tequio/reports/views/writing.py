@@ -50,7 +50,7 @@ def show_draft(request: Request, public_id: str) -> HttpResponse:
 
 def _review_draft(draft: Draft) -> dict[str, Any]:
     document, moved = write_document(draft, with_prompts=True), passages.find_moved(draft)
-    parts = [part | {"moved": moved.get(part["key"])} for part in show_parts(document)]
+    parts: list[dict[str, Any]] = [part | {"moved": moved.get(part["key"])} for part in show_parts(document)]
     return {
         "document": document,
         "parts": parts,

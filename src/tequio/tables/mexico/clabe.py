@@ -32,7 +32,7 @@ PARTICIPANTS = frozenset(_LISTED.split())
 
 def check_digit(first: str) -> str:
     """Return the check digit of a CLABE's first 17 digits."""
-    return str(-sum(map(mul, map(int, first), _WEIGHTS)) % 10)
+    return str(-sum(map(mul, map(int, first), _WEIGHTS, strict=False)) % 10)
 
 
 def is_valid(text: str) -> bool:

@@ -102,5 +102,5 @@ def _is_understood(way: str, reading: Reading) -> bool:
         written = _PROBE.strftime(way.replace("%z", "+0000"))
         meant = datetime.strptime(written, way).replace(tzinfo=None)  # noqa: DTZ007
         return value_of(written, reading) == (meant.date() if reading.kind is Kind.DATE else meant)
-    except (ValueError, re.error):
+    except ValueError, re.error:
         return False

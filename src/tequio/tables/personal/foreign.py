@@ -78,7 +78,7 @@ def bare_key(text: str) -> str:
 
 
 def _weigh(digits: str, weights: Iterable[int]) -> int:
-    return sum(map(mul, map(int, digits), weights))
+    return sum(map(mul, map(int, digits), weights, strict=False))
 
 
 def is_rut(key: str) -> bool:

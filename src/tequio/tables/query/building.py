@@ -246,7 +246,7 @@ class Builder:
         base = _base_type(self.columns[name])
         try:
             return _read_value(base, value)
-        except (ValueError, InvalidOperation):
+        except ValueError, InvalidOperation:
             raise _not_comparable(base, name, str(value)) from None
 
 

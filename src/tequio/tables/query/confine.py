@@ -37,6 +37,12 @@ _X86_64 = 0xC000003E
 _ALLOW, _REFUSE, _KILL = 0x7FFF0000, 0x00050001, 0x80000000  # EPERM
 
 
+class _Filter(ctypes.Structure):
+    """Defined beforehand: ctypes imports a module for it, and by then no file can be opened."""
+
+    _fields_ = [("size", ctypes.c_ushort), ("program", ctypes.c_void_p)]
+
+
 def bound() -> None:
     """Set the limits that need no permission; the process has one thread and holds nothing yet."""
     least = min(MEMORY, *(limit for limit in resource.getrlimit(resource.RLIMIT_AS) if limit > 0), MEMORY)
@@ -103,11 +109,7 @@ def _refuse_calls() -> bool:
         return False
     program = b"".join(_program())
     held = ctypes.create_string_buffer(program, len(program))
-
-    class Filter(ctypes.Structure):
-        _fields_ = [("size", ctypes.c_ushort), ("program", ctypes.c_void_p)]
-
-    given = Filter(len(program) // 8, ctypes.addressof(held))
+    given = _Filter(len(program) // 8, ctypes.addressof(held))
     return _prctl(_SET_SECCOMP, 2, ctypes.addressof(given))
 
 

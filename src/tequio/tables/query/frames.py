@@ -76,7 +76,7 @@ def read(body: bytes) -> Any:
     """Return the plain JSON of a frame. Raises Broken."""
     try:
         return json.loads(body, parse_constant=_constant)
-    except (ValueError, RecursionError):
+    except ValueError, RecursionError:
         raise Broken from None
 
 
@@ -117,7 +117,7 @@ def value(document: Any, depth: int = 0) -> Any:
     ((name, written_as),) = document.items()
     try:
         return _READ[name](written_as, depth + 1)
-    except (KeyError, ValueError, TypeError, ArithmeticError, AttributeError):
+    except KeyError, ValueError, TypeError, ArithmeticError, AttributeError:
         raise Broken from None
 
 

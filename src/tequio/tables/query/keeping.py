@@ -5,15 +5,12 @@ from __future__ import annotations
 import threading
 from collections import OrderedDict
 from dataclasses import dataclass
-from typing import Generic, Protocol, TypeVar
+from typing import Protocol
 
 
 class _Sized(Protocol):
     @property
     def size(self) -> int: ...
-
-
-Result = TypeVar("Result", bound=_Sized)
 
 
 @dataclass(frozen=True)
@@ -29,7 +26,7 @@ class Written:
         return len(self.content) + 1_000
 
 
-class Kept(Generic[Result]):
+class Kept[Result: _Sized]:
     """Answers by version and question, the least recently used of which go first."""
 
     def __init__(self, most: int) -> None:

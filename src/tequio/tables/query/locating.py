@@ -15,7 +15,7 @@ def require_database(path: Path) -> None:
     """Have the database of a version there, made again from its Parquet if it is missing. Raises Refused."""
     try:
         is_there = files.provide_database(path).is_file()
-    except (Unreadable, duckdb.Error, OSError):
+    except Unreadable, duckdb.Error, OSError:
         is_there = False
     if not is_there:
         raise Refused("no-version")

@@ -14,7 +14,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
-from typing import Any, TypeVar
+from typing import Any
 
 from tequio.tables.query.refused import Refused
 
@@ -29,7 +29,6 @@ _ROWS, _FACET = 100, 10
 _LONGEST = 1_000  # letters of a value or a word
 
 Scalar = str | int | float | bool
-T = TypeVar("T")
 
 
 @dataclass(frozen=True)
@@ -232,7 +231,7 @@ def _read_fields(document: Any, name: str, known: Sequence[str]) -> Mapping[str,
     return document
 
 
-def _read_list(fields: Mapping[str, Any], name: str, read: Callable[[Any], T]) -> tuple[T, ...]:
+def _read_list[T](fields: Mapping[str, Any], name: str, read: Callable[[Any], T]) -> tuple[T, ...]:
     return tuple(read(one) for one in _read_sequence(fields.get(name, ()), name, MOST_LISTED))
 
 

@@ -96,7 +96,7 @@ class Child:
         }
         try:
             said = self._exchange(order, until=time.monotonic() + _START)
-        except (frames.Broken, frames.Late):
+        except frames.Broken, frames.Late:
             raise Refused("no-version") from None
         self.walls = frozenset(str(wall) for wall in said.get("walls", ()))
 
@@ -149,7 +149,7 @@ def _read_answer(said: dict[str, Any]) -> Answer:
             rows=tuple(tuple(frames.value(cell) for cell in row) for row in rows),
             is_cut=is_cut is True,
         )
-    except (KeyError, TypeError):
+    except KeyError, TypeError:
         raise frames.Broken from None
 
 
@@ -160,7 +160,7 @@ def _read_refusal(code: object, values: object) -> Refused:
         raise frames.Broken
     try:
         return Refused(code, **values)
-    except (KeyError, TypeError, ValueError):  # the sentence asks for a value that did not come
+    except KeyError, TypeError, ValueError:  # the sentence asks for a value that did not come
         raise frames.Broken from None
 
 

@@ -127,7 +127,7 @@ class _Request:
                 return step(*arguments)
         except duckdb.OutOfMemoryException:
             raise Refused("too-big") from None
-        except (duckdb.ConversionException, duckdb.OutOfRangeException):
+        except duckdb.ConversionException, duckdb.OutOfRangeException:
             raise Refused("no-answer") from None  # a sum beyond every number, a mark that was made up
         except (
             duckdb.InterruptException,
@@ -213,7 +213,7 @@ class Serving:
                 self._deadlines.hold(cursor, seconds) as is_late,
             ):
                 yield _Request(cursor, is_late, seconds, self.most_bytes), version.columns
-        except (duckdb.InternalException, duckdb.FatalException):
+        except duckdb.InternalException, duckdb.FatalException:
             # The database may not be whole after it: the next question opens it anew.
             self._forget(name)
             raise Refused("no-answer") from None
@@ -360,7 +360,7 @@ def _find_anchor(request: _Request, builder: Builder, question: Question, name: 
     """Return where a mark stands. A mark holds a row's number only: whoever invents one gets a page, nothing else."""
     try:
         held = base64.b64decode(question.after or question.before, altchars=b"-_", validate=True)
-    except (binascii.Error, ValueError):
+    except binascii.Error, ValueError:
         raise Refused("question-page") from None
     if len(held) != 8 + _MARK or held[8:] != _question_digest(question, name):
         raise Refused("question-page")

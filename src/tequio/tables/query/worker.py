@@ -162,7 +162,7 @@ def _answer_question(
         return _refusal_frame(no.code, dict(no.values)), False
     except duckdb.InterruptException:
         return _refusal_frame("too-slow", {"seconds": f"{bounds.seconds:g}"}), False
-    except (duckdb.OutOfMemoryException, MemoryError):
+    except duckdb.OutOfMemoryException, MemoryError:
         return _refusal_frame("too-big", {}), True
     except _ABOUT_THE_QUESTION as error:
         said = str(error).replace(hidden, "…")

@@ -177,7 +177,7 @@ def _read_place(data: Any, is_points: bool, is_degrees: bool, longest: int) -> t
         return None, "no-geometry"
     try:
         shape = Wkb(cast(bytes, data)).geometry()
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         return None, "shape-unknown"
     code = doubt_of(shape) if is_degrees else ""
     if is_points:

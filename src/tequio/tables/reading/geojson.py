@@ -168,7 +168,7 @@ def doubt_of(geometry: Any) -> str:
     """Return the code of what is wrong with a geometry's degrees, "" if nothing seems to be."""
     try:
         places = [(float(x), float(y)) for x, y in positions(geometry)]
-    except (ValueError, TypeError):
+    except ValueError, TypeError:
         places = []
     if not places:
         return "broken-geometry"

@@ -54,7 +54,7 @@ def read(path: Path, *, scratch: Path, is_lines: bool, limits: Limits = DEFAULT)
             return None
         name, findings = ("", []) if is_lines else _read_around(cut, folder / "around", limits)
         header = _write_cells(lines, cut.lines, folder / "cells.parquet", limits)
-    except (_NotPlain, Unreadable, duckdb.Error, ValueError, RecursionError):
+    except _NotPlain, Unreadable, duckdb.Error, ValueError, RecursionError:
         return None
     finally:
         lines.unlink(missing_ok=True)

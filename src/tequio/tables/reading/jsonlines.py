@@ -70,7 +70,7 @@ def _read_record(line: str | None, decoder: Decoder) -> Any:
         return _BAD
     try:
         return decoder.decode_whole(line)
-    except (ValueError, StopIteration):
+    except ValueError, StopIteration:
         return _BAD
 
 

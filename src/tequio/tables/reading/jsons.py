@@ -80,7 +80,7 @@ class Records:
         """Return the names of a list's columns, once the file has been read through."""
         return list(best.names)
 
-    def items(self, decoder: Decoder) -> Generator[tuple[Where, int, Any], None, None]:
+    def items(self, decoder: Decoder) -> Generator[tuple[Where, int, Any]]:
         """Yield the lists' items with their numbers."""
         with open_json(self.path) as file:
             yield from Stream(file, self.limits, decoder).walk()
@@ -246,7 +246,7 @@ def single(source: Records) -> Sheet:
     try:
         with open_json(source.path) as file:
             item = Decoder().decode_whole(file.read(source.limits.most_line))
-    except (ValueError, StopIteration):
+    except ValueError, StopIteration:
         raise Unreadable("no-table", _("The JSON holds no list of records.")) from None
     if not isinstance(item, dict):
         raise Unreadable("no-table", _("The JSON holds no list of records."))

@@ -170,7 +170,7 @@ class Stream:
         while True:
             try:
                 value, end = self._decoder.decode_at(self._text, self._place)
-            except (ValueError, StopIteration):
+            except ValueError, StopIteration:
                 if not self._read_more():
                     raise self._broken_json() from None
                 continue

@@ -151,7 +151,7 @@ class Stored:
     def _shared_text(self, text: str, row: int, column: int) -> str:
         try:
             return (self.texts or ())[int(text)]
-        except (IndexError, ValueError):
+        except IndexError, ValueError:
             self.seen.add("broken-cell", row, column)
             return ""
 
@@ -178,7 +178,7 @@ class Stored:
             ways = list(ways) * len(texts) if len(ways) == 1 else ways
             groups, distinct = [], set(compress(ways, texts))
             for way in distinct if len(distinct) <= _MOST_WAYS else ():
-                chosen = list(map(min, map(way.__eq__, ways), map(bool, texts)))
+                chosen = list(map(min, map(way.__eq__, ways), map(bool, texts), strict=False))
                 groups.append((way, list(compress(texts, chosen)), list(compress(rows, chosen))))
         read = [self._read_alike(some, *way) for way, some, _rows in groups]
         if not read or not all(read):
@@ -202,7 +202,7 @@ class Stored:
         if kind == "s" and self.texts is not None and "".join(texts).isdecimal():
             try:
                 return list(map(self.texts.held.__getitem__, map(int, texts)))
-            except (IndexError, ValueError):
+            except IndexError, ValueError:
                 return ()
         return texts if kind in {"str", "inlineStr", "d", "text"} and "_x" not in "".join(texts) else ()
 

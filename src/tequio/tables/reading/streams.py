@@ -6,10 +6,9 @@ Python's own files of these kinds take a later stream that is damaged for litter
 from __future__ import annotations
 
 import bz2
-import importlib
 import lzma
-import sys
 from collections.abc import Callable
+from compression import zstd
 from pathlib import Path
 from typing import BinaryIO, Protocol
 
@@ -47,7 +46,6 @@ def _choose_decoder(packed: BinaryIO) -> tuple[Callable[[], _Decoder], type[Exce
         return bz2.BZ2Decompressor, OSError
     if start == b"\xfd":
         return lambda: lzma.LZMADecompressor(lzma.FORMAT_XZ, memlimit=1 << _WINDOW), lzma.LZMAError
-    zstd = importlib.import_module("compression.zstd" if sys.version_info >= (3, 14) else "backports.zstd")
     return lambda: zstd.ZstdDecompressor(options={zstd.DecompressionParameter.window_log_max: _WINDOW}), zstd.ZstdError
 
 

@@ -35,7 +35,7 @@ def main(path: str, memory: int, seconds: int, cells: int, size: int) -> None:
     said: dict[str, Any] | str
     try:
         said = _write_book(path, cells, out)
-    except (MemoryError, OSError):
+    except MemoryError, OSError:
         said = "too-big"
     except Exception as problem:  # xlrd meets a damaged file with any kind
         said = "encrypted" if str(problem) == "Workbook is encrypted" else "xls"

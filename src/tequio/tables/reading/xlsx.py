@@ -306,7 +306,7 @@ class _Rows:
         """Return the numbers of rows, and count the hidden ones; none unless they rise and are plainly written."""
         numbers = list(map(int, written))
         said = {one: skimming.read_attributes(one) for one in set(tags)}
-        if None in said.values() or not all(map(operator.lt, [self.row, *numbers], numbers)):
+        if None in said.values() or not all(map(operator.lt, [self.row, *numbers], numbers, strict=False)):
             return []
         if hidden := {one for one, attributes in said.items() if (attributes or {}).get("hidden") in {"1", "true"}}:
             for number in compress(numbers, map(hidden.__contains__, tags)):

@@ -6,7 +6,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import cached_property
 from threading import local
-from typing import Any, TypeVar
+from typing import Any
 
 import duckdb
 
@@ -21,8 +21,6 @@ _SAMPLE = 5_000  # rows, of the whole table, that tell which columns have few di
 _STRETCHES, _STRETCH = 25, 2_048  # at least so many, of the rows that DuckDB reads at once
 _SURELY_FEW = 500
 _FEW = 0.8  # of the rows of the sample
-Item = TypeVar("Item")
-Done = TypeVar("Done")
 
 
 class Local:
@@ -43,7 +41,7 @@ class Local:
         """Return what a question gives."""
         return getattr(self._mine, "cursor", self.connection).execute(sql).fetchall()
 
-    def spread(self, work: Callable[[Item], Done], items: Iterable[Item]) -> list[Done]:
+    def spread[Item, Done](self, work: Callable[[Item], Done], items: Iterable[Item]) -> list[Done]:
         """Do some work for each item on all threads: a small question is mostly planning, which uses only one."""
         if self._threads == 1:
             return list(map(work, items))

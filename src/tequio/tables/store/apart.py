@@ -74,7 +74,8 @@ def prepare_apart(
         return answer
     if "sha256" not in answer:
         return Outcome(answer["report"], failure=answer.get("failure", ""))
-    return Outcome(answer["report"], Prepared(**answer | {"folder": into}))
+    told: dict[str, Any] = answer | {"folder": into}
+    return Outcome(answer["report"], Prepared(**told))
 
 
 def compare_apart(

@@ -275,7 +275,7 @@ def _read_cell(cell: str, reading: Reading) -> tuple[str, str | None, bool]:
     try:
         with localcontext(prec=MOST_DIGITS):  # Python's own is 28, and its arithmetic rounds
             value = value_of(cell, reading)
-    except (NotAValue, OverflowError):  # 24:00 of the last day that there is
+    except NotAValue, OverflowError:  # 24:00 of the last day that there is
         return cell, None, False
     return cell, None if value is None else value_text(value), value is None
 

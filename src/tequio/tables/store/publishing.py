@@ -80,6 +80,8 @@ def publish(
     order = tuple(choose_order(assessment.columns) if sort is None else sort)
     readings = [(name, profile[name].reading if name in profile else TEXT) for name in table.columns]
     into.mkdir(parents=True, exist_ok=True)
+    if unknown := [name for name in order if name not in table.columns]:
+        raise ValueError(f"no such columns to sort by: {unknown}")
     few = {one.name for one in assessment.columns if not one.is_estimated}
     draft = _Draft(table, readings, few, [table.columns.index(name) for name in order], source, descriptions or {})
     aside = Path(tempfile.mkdtemp(prefix=".publishing-", dir=into))

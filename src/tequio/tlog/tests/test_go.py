@@ -36,7 +36,7 @@ def ours(data: bytes) -> Opened | None:
     try:
         found = Note.parse(data)
         by = found.verify(note_cases.KNOWN)
-    except (Malformed, Unverified):
+    except Malformed, Unverified:
         return None
     return Opened(found.text.encode(), [f"{key.name}+{key.key_id.hex()}" for key, _signature in by])
 

@@ -10,7 +10,7 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.text import Truncator
 
-from tequio.evidence.models import P
+from tequio.evidence.models import Piece
 from tequio.files.queries import examine_first, refuse_members
 from tequio.files.vocab import TITLE_LENGTH
 from tequio.kit import text
@@ -24,7 +24,7 @@ from tequio.tracking.events import ArchiveSubmitted
 
 @examine_first
 @transaction.atomic
-def submit_archive(
+def submit_archive[P: Piece](
     *,
     submit: Callable[..., P],
     members: Sequence[UploadedFile[bytes]],

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from decimal import Decimal
+from typing import Any
 
 from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
@@ -106,7 +107,7 @@ def review_evidence(
         evidence=evidence, decision=decision, reason=reason, office=office, person=_telling.officer(actor).user, at=at
     )
     standing = _telling.load_standing(milestone)
-    about = _telling.event_fields(milestone) | {
+    about: dict[str, Any] = _telling.event_fields(milestone) | {
         "institution": office.institution.urn,
         "piece": evidence.urn,
         "kind": evidence.kind,

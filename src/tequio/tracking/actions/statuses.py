@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import date, datetime
 from decimal import Decimal
+from typing import Any
 
 from django.db import transaction
 from django.utils.translation import gettext
@@ -109,7 +110,7 @@ def _save_report(
     _telling.save_standing(
         standing, was=was, cause=Cause.REPORT, actor=actor, at=at, happened_on=happened_on, begins=begins
     )
-    fields = _telling.event_fields(standing.milestone) | {
+    fields: dict[str, Any] = _telling.event_fields(standing.milestone) | {
         "institution": _telling.officer(actor).office.institution.urn,
         "was": was.code,
         "status": standing.code,

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
-from typing import Any, TypeVar
+from typing import Any
 
 from django import forms
 from django.db.models import Exists, Model, OuterRef, Q, QuerySet
@@ -18,8 +18,6 @@ from tequio.tracking import queries
 from tequio.tracking.models import Evidence
 from tequio.tracking.vocab import Alert, Severity, Status
 
-Row = TypeVar("Row", bound=Model)
-Thing = TypeVar("Thing")
 LATE, OPEN, UNASSURED = "late", "open", "unassured"
 PLANS_TO_CHOOSE = 25
 # What a filter offers tells who is named: never by a draft.
@@ -36,7 +34,7 @@ class TextSearch(forms.Form):
         """Tell whether anything was asked."""
         return self.is_valid() and any(self.cleaned_data.values())
 
-    def narrow(self, found: QuerySet[Row], *columns: str) -> QuerySet[Row]:
+    def narrow[Row: Model](self, found: QuerySet[Row], *columns: str) -> QuerySet[Row]:
         """Keep the rows that hold every word in one of some columns."""
         if self.is_valid():
             for word in self.cleaned_data["q"].split():
@@ -46,7 +44,7 @@ class TextSearch(forms.Form):
                 found = found.filter(wanted)
         return found
 
-    def narrow_list(self, found: Iterable[Thing], said: Callable[[Thing], str]) -> list[Thing]:
+    def narrow_list[Thing](self, found: Iterable[Thing], said: Callable[[Thing], str]) -> list[Thing]:
         """Keep, of what was read already, what holds every word in what is said of it; accents do not count."""
         words = fold(self.cleaned_data["q"]).split() if self.is_valid() else []
         return [one for one in found if all(word in fold(said(one)) for word in words)]

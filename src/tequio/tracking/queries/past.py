@@ -13,7 +13,7 @@ from copy import copy
 from dataclasses import dataclass, replace
 from datetime import date, datetime, timedelta
 from decimal import Decimal
-from typing import Any, TypeVar
+from typing import Any
 
 from django.db.models import Exists, OuterRef, QuerySet, Subquery
 
@@ -33,7 +33,6 @@ from tequio.tracking.queries.verdicts import _STANDING, STEP_ORDER, Verdict, _ma
 from tequio.tracking.verdict import Step
 from tequio.tracking.vocab import Cause, Status, Track
 
-_Part = TypeVar("_Part", KeyAction, Milestone)
 _TOLD = ("milestone", "cause", "status", "is_claim", "value", "note", "at", "happened_on")
 
 
@@ -172,7 +171,9 @@ def _recall_trees(
     return actions, found
 
 
-def _undo_amendments(parts: Iterable[_Part], amendments: Sequence[Mapping[str, Any]], at: datetime) -> list[_Part]:
+def _undo_amendments[Part: (KeyAction, Milestone)](
+    parts: Iterable[Part], amendments: Sequence[Mapping[str, Any]], at: datetime
+) -> list[Part]:
     """Return the milestones, or key actions, that a commitment had at a moment, with their weights of then."""
     later = [one for one in amendments if datetime.fromisoformat(one["at"]) > at]
     if not later:

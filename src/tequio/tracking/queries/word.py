@@ -112,7 +112,7 @@ def _select_naming(bodies: list[int]) -> QuerySet[Commitment]:
     named = Institution.objects.with_unlisted().filter(Q(pk__in=bodies) | Q(merged_into__in=bodies))
     parties, shares = (rows.filter(institution__in=named).order_by() for rows in (Party.objects, Share.objects))
     left = Inheritance.objects.filter(former__in=named).order_by()
-    keys: Any = parties.values("commitment").union(shares.values("commitment"), left.values("commitment"))
+    keys: Any = parties.values("commitment").union(shares.values("commitment"), left.values("commitment")).order_by()
     found = Commitment.objects.filter(public(), pk__in=keys).select_related("plan__jurisdiction")
     return found.only(*_SHOWN, *_PLACE).order_by()
 

@@ -137,6 +137,7 @@ def _show_list(request: Request, kind: str, found: QuerySet[Milestone]) -> HttpR
         records = exports.milestones(queries.leaves(found, at=at))
         return hand_over_records("csv", f"{request.jurisdiction.slug}-{kind}", exports.MILESTONE_FIELDS, records)
     shown, counted = _count_and_paginate(request, kind, found)
+    words: dict[str, Any] = _WORDS[kind] | {"counted": counted}
     return page(
         request,
         "tracking/list.html",
@@ -148,7 +149,7 @@ def _show_list(request: Request, kind: str, found: QuerySet[Milestone]) -> HttpR
         here=reverse(f"tracking:{kind}", args=[request.jurisdiction.slug]) + _search_query(request),
         tabs=_name_lists(request),
         has_past_plan=search.has_past_plan and kind != "unproven",
-        **_WORDS[kind] | {"counted": counted},
+        **words,
     )
 
 

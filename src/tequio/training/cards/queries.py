@@ -78,7 +78,7 @@ def read_face(card: DataCard) -> Face:
     )
     try:
         answer = ask_version(card.version, asked)
-    except (Unanswered, Unavailable):
+    except Unanswered, Unavailable:
         return Face(card)
     rows = []
     for value, amount in sorted(answer.rows, key=lambda row: (row[0] is None, row[0])) if is_yearly else answer.rows:

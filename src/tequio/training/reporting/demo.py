@@ -40,7 +40,7 @@ def tell_workshop(plan: Any, told: Told, who: Told) -> None:
     """Announce a workshop with its programme and materials: on a day, or so many days ahead."""
     place = plan.jurisdiction
     ahead = place.day_of(who["at"]) + timedelta(days=told.get("in_days", 0))
-    values = dict(told) | {
+    values: dict[str, Any] = dict(told) | {
         "on": date.fromisoformat(told["on"]) if "on" in told else ahead,
         "starts": time.fromisoformat(told["starts"]),
         "stage": Stage.objects.get(cycle__jurisdiction=place, order=told["stage"]),

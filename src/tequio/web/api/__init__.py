@@ -9,7 +9,7 @@ from __future__ import annotations
 import time
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from http import HTTPStatus
-from typing import Any, Generic, Self, TypeVar
+from typing import Any, Self
 
 from django.db.models import Choices, Model, QuerySet
 from django.http import HttpRequest, HttpResponse
@@ -24,9 +24,6 @@ from pydantic import ModelWrapValidatorHandler, WithJsonSchema, model_validator
 
 from tequio.kit.ids import PUBLIC_ID
 from tequio.web import cors, problems, rate
-
-M = TypeVar("M", bound=Model)
-T = TypeVar("T")
 
 MOST_PER_PAGE = 100
 PER_MINUTE = 600
@@ -93,7 +90,7 @@ class Thing(Checked):
     entry: Newest | None = Field(None, description="The newest entry of the record about it")
 
 
-class Listed(Schema, Generic[T]):
+class Listed[T](Schema):
     """One page of a list."""
 
     items: list[T]
@@ -150,7 +147,7 @@ class OfPlace(Paging):
     jurisdiction: str = Field("", pattern=ONE_ID, description="Only of the place of this id")
 
 
-def filter_rows(found: QuerySet[M], asked: Paging, **fields: str) -> QuerySet[M]:
+def filter_rows[M: Model](found: QuerySet[M], asked: Paging, **fields: str) -> QuerySet[M]:
     """Keep what the words of a question ask for: the field, or the path to it, that each word names; none asks all."""
     for word, field in fields.items():
         wanted = getattr(asked, word)
@@ -159,7 +156,7 @@ def filter_rows(found: QuerySet[M], asked: Paging, **fields: str) -> QuerySet[M]
     return found
 
 
-def page_by_id(
+def page_by_id[M: Model](
     request: HttpRequest,
     response: HttpResponse,
     found: QuerySet[M],
@@ -173,7 +170,7 @@ def page_by_id(
     return build_page(request, response, list(found.order_by("pk")[: paging.limit + 1]), paging.limit, shown)
 
 
-def page_by_number(
+def page_by_number[M: Model](
     request: HttpRequest,
     response: HttpResponse,
     found: QuerySet[M],
@@ -186,7 +183,7 @@ def page_by_number(
     return build_page(request, response, list(found.order_by("pk")[: asked.limit + 1]), asked.limit, shown, key="pk")
 
 
-def build_page(
+def build_page[M: Model](
     request: HttpRequest,
     response: HttpResponse,
     rows: list[M],

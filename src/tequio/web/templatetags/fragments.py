@@ -34,7 +34,7 @@ class _ConstantNode(template.Node):
 
     def __init__(self, nodes: template.NodeList) -> None:
         self.nodelist = nodes
-        self._rendered: dict[str, str] = {}
+        self._rendered: dict[str | None, str] = {}
 
     def render(self, context: template.Context) -> str:
         if (language := get_language()) not in self._rendered:

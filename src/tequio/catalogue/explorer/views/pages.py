@@ -118,7 +118,7 @@ def _show_rows(controls: Controls) -> dict[str, Any]:
         "is_partly_shown": not (wish.columns or is_all),
         "headings": [_make_heading(controls, one.label, one.key, one.is_amount, one.unit) for one in fields],
         "rows": [
-            Row(map(_show_cell, fields, row), link_row(controls.version, number))
+            Row(map(_show_cell, fields, row, strict=False), link_row(controls.version, number))
             for row, number in zip(answer.rows, answer.numbers, strict=True)
         ],
         "previous_url": answer.before and controls.link(wish.change(before=answer.before)),

@@ -8,6 +8,7 @@ from typing import Any
 
 from django.core.exceptions import ValidationError
 from django.db import transaction
+from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.inventory import events, policies, queries
@@ -170,7 +171,7 @@ def _check_line(line: Line, before: Mapping[str, Any] | None = None) -> None:
 
 
 def _check_unique(line: Line) -> None:
-    others = type(line).objects.filter(jurisdiction=line.jurisdiction).exclude(state=State.WITHDRAWN)
+    others: QuerySet[Any] = type(line).objects.filter(jurisdiction=line.jurisdiction).exclude(state=State.WITHDRAWN)
     others = others.exclude(pk=line.pk)
     if isinstance(line, Holding):
         if (line.institution.current_id, fold(line.title)) in queries.holding_names(line.jurisdiction, but=line.pk):

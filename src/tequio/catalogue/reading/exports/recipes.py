@@ -31,7 +31,9 @@ def write_recipes(version: Version, columns: Sequence[Column]) -> dict[str, str 
         "csv": csv,
         "opens_in_place": len(columns) > 1 and not any(_NUMBER.fullmatch(one.name) for one in columns),
         "geojson": settings.BASE_URL + reverse("catalogue:geojson", args=version.address),
-        "python": f'import pandas as pd\n\ndatos = pd.read_parquet("{parquet}")\nprint(datos.head())',
+        # With threads, pyarrow may hang when Python ends: github.com/apache/arrow/issues/50482
+        "python": f'import pandas as pd\n\ndatos = pd.read_parquet("{parquet}", use_threads=False)\n'
+        "print(datos.head())",
         # Of a single column, a blank line is a row without a value.
         "r": f'datos <- read.csv(\n  "{csv}",\n  encoding = "UTF-8", check.names = FALSE, na.strings = "",\n'
         f"  blank.lines.skip = FALSE,\n{_list_classes(columns)}\n)\nhead(datos)",

@@ -66,7 +66,7 @@ def read_first_rows(version: Version, columns: Sequence[Column]) -> list[list[tu
     """Return the first cells of some columns, each with whether it is an amount; None if they cannot be read now."""
     try:
         found = ask_version(version, Question(columns=tuple(one.name for one in columns), size=_FIRST_ROWS))
-    except (Refused, Unavailable, OSError):
+    except Refused, Unavailable, OSError:
         return None
     fields = make_fields(columns)
     return [

@@ -87,7 +87,7 @@ def decide(request: Request, public_id: str, upload_id: str) -> HttpResponse:
     if form.is_valid():
         with form.showing_refusals():
             return redirect(actions.decide_upload(upload=upload, **form.arguments, actor=request.actor, at=now()))
-    told = _describe_upload(request, upload) | {"deciding": form}
+    told: dict[str, Any] = _describe_upload(request, upload) | {"deciding": form}
     return keep_private(page(request, "catalogue/uploads/decide.html", **told))
 
 

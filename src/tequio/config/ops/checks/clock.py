@@ -32,7 +32,7 @@ def check_clock() -> Iterator[Finding]:
     for place in Jurisdiction.objects.order_by("slug"):
         try:
             ZoneInfo(place.time_zone)
-        except (ZoneInfoNotFoundError, ValueError):
+        except ZoneInfoNotFoundError, ValueError:
             says = _("The time zone of %(place)s is unknown: %(zone)s") % {"place": place, "zone": place.time_zone}
             yield fault("clock", says, _("Correct it in the settings of the jurisdiction."))
 

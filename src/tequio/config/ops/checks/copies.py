@@ -63,5 +63,5 @@ def _is_made_before(file: Path, at: datetime) -> bool:
     try:
         with archive.open_backup(file) as held:
             return held.manifest.site == record.site() and datetime.fromisoformat(held.manifest.made_at) < at
-    except (Refused, OSError):
+    except Refused, OSError:
         return False

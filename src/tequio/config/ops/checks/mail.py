@@ -11,7 +11,7 @@ from ssl import SSLCertVerificationError, SSLError
 from typing import Any
 
 from django.conf import settings
-from django.core.mail import get_connection
+from django.core.mail import mailers
 from django.utils.translation import gettext as _
 
 from tequio.config.ops.finding import Finding, fault, fine, warning
@@ -22,7 +22,7 @@ _PATIENCE = 5  # seconds
 
 def check_mail() -> Iterator[Finding]:
     """See whether a mail server takes our mails: all is said to it that comes before a mail, and no mail is sent."""
-    if not settings.EMAIL_BACKEND.endswith("smtp.EmailBackend"):
+    if not settings.MAILERS["default"]["BACKEND"].endswith("smtp.EmailBackend"):
         says = _("Mails are only printed on the console.")
         if settings.IS_DEMO:
             yield fine("mail", says)
@@ -31,8 +31,9 @@ def check_mail() -> Iterator[Finding]:
                 "mail", says, _("Set TEQUIO_EMAIL_URL, such as smtp+tls://user:password@mail.example.org:587.")
             )
         return
-    server = f"{settings.EMAIL_HOST}:{settings.EMAIL_PORT}"
-    connection: Any = get_connection(timeout=_PATIENCE)
+    connection: Any = mailers.default
+    connection.timeout = _PATIENCE
+    server = f"{connection.host}:{connection.port}"
     try:
         connection.open()
         yield _offer_mail(connection.connection) or fine("mail", server)
@@ -42,7 +43,7 @@ def check_mail() -> Iterator[Finding]:
     finally:
         with suppress(OSError):
             connection.close()
-    yield from _check_names()
+    yield from _check_names(connection)
 
 
 def _offer_mail(server: SMTP) -> Finding | None:
@@ -89,13 +90,13 @@ def _advise(error: OSError) -> str:
     return _("Check TEQUIO_EMAIL_URL: scheme, server, port, user and password.")
 
 
-def _check_names() -> Iterator[Finding]:
+def _check_names(connection: Any) -> Iterator[Finding]:
     """See whether others will believe who sends the mails, and whether the password travels in the open."""
     sender = parseaddr(settings.DEFAULT_FROM_EMAIL)[1]
     if "." not in sender.rpartition("@")[2]:
         says = _("Mails come from %(sender)s, which most servers refuse.") % {"sender": sender or "?"}
         yield warning("mail", says, _("Set TEQUIO_EMAIL_FROM to an address of your domain."))
-    is_open = settings.EMAIL_HOST_PASSWORD and not (settings.EMAIL_USE_TLS or settings.EMAIL_USE_SSL)
-    if is_open and settings.EMAIL_HOST not in ("localhost", "127.0.0.1", "::1"):
+    is_open = connection.password and not (connection.use_tls or connection.use_ssl)
+    if is_open and connection.host not in ("localhost", "127.0.0.1", "::1"):
         says = _("The password of the mail server travels in the open.")
         yield warning("mail", says, _("Begin TEQUIO_EMAIL_URL with smtp+tls:// instead of smtp://."))

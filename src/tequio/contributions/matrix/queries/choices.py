@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Sequence
-from typing import TypeVar
 
 from django.db.models import F, OuterRef, QuerySet, Subquery
 from django.urls import reverse
@@ -18,7 +17,6 @@ from tequio.people.models import Institution, Jurisdiction, Office
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
-T = TypeVar("T")
 AT_ONCE = 2000  # rows that one query names
 
 
@@ -69,7 +67,7 @@ def load_points(pks: Sequence[int], *, but_of: Institution | None = None) -> lis
     return found
 
 
-def batches(things: Sequence[T], size: int = MOST_PER_FACT) -> Iterator[Sequence[T]]:
+def batches[T](things: Sequence[T], size: int = MOST_PER_FACT) -> Iterator[Sequence[T]]:
     """Yield some things a few at a time: as many points as an action takes, unless told otherwise."""
     return (things[start : start + size] for start in range(0, len(things), size))
 

@@ -60,7 +60,7 @@ def standing_requests(place: Jurisdiction | int) -> QuerySet[InformationRequest]
     # Found by the mark alone, and with no join: right after an import PostgreSQL's statistics are old, and it would
     # compare each request with all the others.
     same = InformationRequest.objects.filter(mark=OuterRef("mark")).values("mark")
-    newest = same.annotate(newest=Max("batch", filter=is_done)).values("newest")
+    newest = same.annotate(newest=Max("batch", filter=is_done)).values("newest")[:1]
     left_out = RequestAddressee.objects.filter(jurisdiction=place, is_left_out=True)
     return InformationRequest.objects.filter(is_done, batch=Subquery(newest)).exclude(addressee__in=left_out)
 

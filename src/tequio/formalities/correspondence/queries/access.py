@@ -132,7 +132,7 @@ def routings_on_desk(officer: Officer) -> QuerySet[Routing]:
 def _find_files(files: Collection[int], letters: QuerySet[Letter]) -> set[int]:
     scans = letters.filter(scan__in=set(files)).order_by().values_list("scan")
     annexes = Annex.objects.filter(file__in=set(files), letter__in=letters).order_by().values_list("file")
-    return {key for (key,) in scans.union(annexes)}
+    return {key for (key,) in scans.union(annexes).order_by()}
 
 
 def files_visible(files: Collection[int], actor: Actor) -> set[int]:

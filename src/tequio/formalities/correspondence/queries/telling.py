@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator
-from typing import Any, TypeVar
+from typing import Any
 
 from django.utils.translation import gettext, gettext_lazy
 
@@ -18,8 +18,6 @@ from tequio.kit.urn import parse
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
 
-N = TypeVar("N", Stamp, Routing)
-
 
 def read_words(letter: Letter, *, is_whole: bool = False) -> dict[str, str]:
     """Return what a letter says, whole or in its public version. Its number is never cut."""
@@ -27,14 +25,14 @@ def read_words(letter: Letter, *, is_whole: bool = False) -> dict[str, str]:
     return said if is_whole else {name: cut_private(text) for name, text in said.items()} | {"number": letter.number}
 
 
-def list_notes(notes: Iterable[N]) -> list[tuple[N, bool]]:
+def list_notes[N: (Stamp, Routing)](notes: Iterable[N]) -> list[tuple[N, bool]]:
     """Return the stamps or the routings of a letter, each with whether it was corrected or struck out."""
     found = list(notes)
     wrong = {one.corrects_id for one in found}
     return [(one, one.pk in wrong or bool(one.struck_on)) for one in found]
 
 
-def list_standing(notes: Iterable[N]) -> list[N]:
+def list_standing[N: (Stamp, Routing)](notes: Iterable[N]) -> list[N]:
     """Return those that were neither corrected nor struck out."""
     return [one for one, is_wrong in list_notes(notes) if not is_wrong]
 
@@ -58,7 +56,7 @@ def describe_notes(letter: Letter) -> list[tuple[list[str], Stamp | Routing, boo
     return found
 
 
-def _tell_notes(notes: Iterable[N], *names: str) -> list[dict[str, str]]:
+def _tell_notes[N: (Stamp, Routing)](notes: Iterable[N], *names: str) -> list[dict[str, str]]:
     return [
         {name: cut_private(getattr(one, name)) for name in (*names, "reason")}
         | {"on": one.on.isoformat(), "time": one.hour, "state": "corrected" if is_wrong else "standing"}

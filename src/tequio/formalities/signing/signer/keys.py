@@ -14,7 +14,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 from datetime import datetime
 from itertools import pairwise
-from typing import Any, TypeVar
+from typing import Any
 
 from asn1crypto import core, parser, pkcs12, x509
 from cryptography.exceptions import UnsupportedAlgorithm
@@ -28,7 +28,6 @@ from tequio.kit.days import write_day
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold, tidy
 
-T = TypeVar("T")
 _TAX_AUTHORITY = "servicio de administracion tributaria"
 _LEAST_BITS = {"rsa": 2048, "ec": 256}
 _MOST_ROUNDS = 2_000_000  # of the hash that guards a key; SAT asks for 2,048
@@ -166,7 +165,7 @@ def _open_key(data: bytes, password: str) -> tuple[Any, list[x509.Certificate]]:
     return private, [one for der in ders for one in read_certificates(der)]
 
 
-def _try_password(load: Callable[[bytes | None], T], password: str) -> T:
+def _try_password[T](load: Callable[[bytes | None], T], password: str) -> T:
     """Open something with a password as typed, without pasted blanks, as Windows wrote its ñ, or with none."""
     spellings = [one.encode(code, "replace") for one in (password, password.strip()) for code in ("utf-8", "cp1252")]
     for secret in dict.fromkeys([*filter(None, spellings), None]):

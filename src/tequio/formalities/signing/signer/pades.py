@@ -8,7 +8,7 @@ from concurrent.futures import ThreadPoolExecutor
 from datetime import datetime
 from io import BytesIO
 from pathlib import Path
-from typing import Any, TypeVar
+from typing import Any
 
 from asn1crypto import keys as asn1_keys
 from asn1crypto import x509
@@ -33,7 +33,6 @@ from tequio.kit.policy import Refused
 for _name in ("pyhanko", "pyhanko_certvalidator"):
     logging.getLogger(_name).setLevel(logging.CRITICAL + 1)
 
-T = TypeVar("T")
 _HASHES = frozenset({"sha256", "sha384", "sha512"})
 _FOR_SIGNING = KeyUsageConstraints(key_usage={"digital_signature", "non_repudiation"})
 
@@ -98,7 +97,7 @@ def verify_field(pdf: bytes, name: str, *, at: datetime) -> Checked:
     return Checked(holder, issuer, _write_serial(certificate.serial_number), certificate.sha256.hex(), status.trusted)
 
 
-def run_apart(work: Callable[[], T]) -> T:
+def run_apart[T](work: Callable[[], T]) -> T:
     """Call pyHanko in a thread of its own: it starts an event loop, and the caller's thread may have one."""
     with ThreadPoolExecutor(1) as thread:
         return thread.submit(work).result()

@@ -90,7 +90,7 @@ def _open_files(annexes: Sequence[Mapping[str, Any]], held: ExitStack) -> Iterat
         try:
             with files.open(copy) as stored:
                 opened = held.enter_context(pikepdf.open(BytesIO(stored.read())))
-        except (FileNotFoundError, pikepdf.PdfError):
+        except FileNotFoundError, pikepdf.PdfError:
             continue
         if len(opened.pages) <= pages:
             size, pages = size - copy.size, pages - len(opened.pages)

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from dataclasses import dataclass
 from datetime import datetime
-from typing import Any, TypeVar
+from typing import Any
 
 from django.utils.translation import gettext as _
 
@@ -20,7 +20,6 @@ from tequio.kit import ids
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused
 
-Row = TypeVar("Row")
 _KEY = re.compile(rf"[-\w]{{1,{LONGEST_KEY}}}", re.ASCII)
 _WRITTEN = ("steps", "state", "procedure", "opened_at", "agenda_approved_at", "closed_at")
 
@@ -72,7 +71,7 @@ class Pen:
         if self.own("attendee", attendee).pk not in self.floor.arrivals:
             raise Refused("attendee", _("%(who)s is not noted as present.") % {"who": attendee.title})
 
-    def own(self, field: str, row: Row) -> Row:
+    def own[Row](self, field: str, row: Row) -> Row:
         """Return something of this very session, or None."""
         if row is not None and getattr(row, "session_id", None) != self.session.pk:
             raise Refused(field, _("That belongs to another session."))

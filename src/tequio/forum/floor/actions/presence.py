@@ -208,7 +208,7 @@ def _admit_guest(pen: Pen, capacity: str, title: str, name: str, institution: st
     if capacity not in Capacity.values or capacity in SEATED:
         raise Refused("capacity", _("Say in what capacity they take part: guest, presenter or facilitation."))
     said = {"capacity": capacity} | _name_guest(title, name, institution)
-    away = pen.session.attendees.filter(**said).exclude(pk__in=list(pen.floor.arrivals))
+    away = pen.session.attendees.filter(**said).exclude(pk__in=[pk for pk in pen.floor.arrivals if pk is not None])
     return away.first() or Attendee.objects.create(session=pen.session, key=pen.key, **said)
 
 

@@ -85,7 +85,9 @@ class Retelling:
             with _blame_row("people", row):
                 self._note_person(row)
         closes = self.values["closes"] or self.values["opens"]
-        closing = self.noting | {"when": queries.place_hour(self.brought.body, self.values["on"], closes)}
+        closing: dict[str, Any] = self.noting | {
+            "when": queries.place_hour(self.brought.body, self.values["on"], closes)
+        }
         if self.values["is_held"]:
             self._hold_session()
             floor.close_session(**closing)

@@ -76,7 +76,7 @@ def read_meetings(place: Jurisdiction, today: date) -> list[Meeting]:
     somebody = Exists(counted.exclude(women=0, men=0, other=0, unsaid=0))
     reported = Gathering.objects.filter(somebody, jurisdiction=place, state=State.REPORTED, on_implementation=True)
     gatherings = _select_meeting(reported, F("on"), Value(0), F("pk"), Value(False), Value(False), Value(True))
-    found = (Meeting(*row) for row in sessions.union(gatherings, all=True))
+    found = (Meeting(*row) for row in sessions.union(gatherings, all=True).order_by())
     off = list_off(place.unused_parts)
     kept = (one for one in found if (vocab.FORUM_PART if one.body else vocab.GATHERINGS_PART) not in off)
     return sorted((one for one in kept if one.on <= today), reverse=True)

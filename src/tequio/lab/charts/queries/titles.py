@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from dataclasses import replace
-from typing import TypeVar
 
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
@@ -17,10 +16,8 @@ from tequio.lab.plots.queries.sentences import lower_initial
 from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Answer, answer_asking
 
-Choice = TypeVar("Choice", Condition, Grouping, Measuring)
 
-
-def lower_label(choice: Choice) -> Choice:
+def lower_label[Choice: (Condition, Grouping, Measuring)](choice: Choice) -> Choice:
     """Return a choice whose column is called as within a sentence."""
     label = lower_initial(choice.field.label.replace("_", " "))
     return replace(choice, field=replace(choice.field, label=label))

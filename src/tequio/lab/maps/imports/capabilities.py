@@ -149,7 +149,7 @@ def _cut_extent(lineage: list[Any], box: Box) -> Box:
             ends = [float(told.findtext("{*}" + side)) for side in _SIDES]
         elif (told := layer.find("{*}LatLonBoundingBox")) is not None:
             ends = [float(told.get(side)) for side in ("minx", "miny", "maxx", "maxy")]
-    west, south, east, north = *map(max, box[:2], ends[:2]), *map(min, box[2:], ends[2:])
+    west, south, east, north = *map(max, box[:2], ends[:2], strict=False), *map(min, box[2:], ends[2:], strict=False)
     if west >= east or south >= north:
         raise Unread(Trouble.EMPTY)
     return west, south, east, north
@@ -164,7 +164,7 @@ def _copy_pixels(body: bytes) -> bytes:
             if max(come.size) > PICTURE_SIDE:
                 raise Unread(Trouble.REFUSED)
             pixels = Image.frombytes("RGBA", come.size, come.convert("RGBA").tobytes())
-    except (OSError, SyntaxError, Image.DecompressionBombError, Image.DecompressionBombWarning):
+    except OSError, SyntaxError, Image.DecompressionBombError, Image.DecompressionBombWarning:
         raise Unread(Trouble.REFUSED) from None
     if not pixels.getbbox():
         raise Unread(Trouble.EMPTY)

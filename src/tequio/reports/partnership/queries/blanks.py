@@ -133,7 +133,8 @@ def _read_fields(written: Iterable[dict[str, Any]]) -> Iterator[Field]:
         if "fields_of" in one:
             yield from _read_fields(_read_json(DATA / "forms" / f"{one['fields_of']}.json")["fields"])
         else:
-            yield Field(**one | _read_lists(one, "columns", "each"))
+            told: dict[str, Any] = one | _read_lists(one, "columns", "each")
+            yield Field(**told)
 
 
 def _walk_fields(fields: Iterable[Field]) -> Iterator[Field]:

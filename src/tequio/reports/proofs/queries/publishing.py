@@ -105,7 +105,7 @@ def _show_newest(place: Jurisdiction, today: date) -> list[Showing]:
 
 def _date_documents(place: Jurisdiction, today: date) -> list[date]:
     first, *others = (rows.order_by().values_list("day", flat=True) for rows, _show in _select_documents(place, today))
-    return list(first.union(*others))
+    return list(first.union(*others).order_by())
 
 
 def _show_documents(place: Jurisdiction, today: date) -> list[Showing]:
@@ -130,7 +130,7 @@ def _select_instants(place: int) -> Any:
         rows.values(day=Cast("at", DateField())).annotate(first=Min("at"), last=Max("at")).values_list("first", "last")
         for rows, _show in _select_work(place)
     )
-    return first.union(second, all=True)
+    return first.union(second, all=True).order_by()
 
 
 def _show_work(place: Jurisdiction, today: date) -> list[Showing]:

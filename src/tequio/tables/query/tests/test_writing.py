@@ -71,7 +71,9 @@ def test_two_readers_find_in_a_workbook_what_was_written() -> None:
     writing.write_xlsx(file, ["=a"], [row, changed])
 
     _headings, first, second = (
-        CalamineWorkbook.from_filelike(io.BytesIO(file.getvalue())).get_sheet_by_index(0).to_python()
+        CalamineWorkbook.from_filelike(io.BytesIO(file.getvalue()))
+        .get_sheet_by_index(0, load_merged_cells=False)
+        .to_python()
     )
     assert first == row
     assert second[:6] == ["", "a b", "_x0041_", "100000000000000001", "1810-09-16", "🙂" * 16_383 + "…"]

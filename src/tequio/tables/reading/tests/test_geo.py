@@ -9,6 +9,7 @@ import subprocess
 import sys
 import tempfile
 import zipfile
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -204,7 +205,7 @@ def test_a_description_of_other_files_called_a_map_is_refused(tmp_path: Path) ->
 @pytest.mark.slow
 def test_a_database_that_reaches_for_other_files_is_refused(tmp_path: Path) -> None:
     path = geopackage(tmp_path / "x.gpkg", "uno")
-    with sqlite3.connect(path) as database:
+    with closing(sqlite3.connect(path)) as database, database:
         database.execute("PRAGMA writable_schema = on")
         database.execute(
             "INSERT INTO sqlite_master (type, name, tbl_name, rootpage, sql) "
@@ -300,6 +301,6 @@ def test_a_shapefile_with_heights_keeps_its_shapes(tmp_path: Path) -> None:
 def test_any_bytes_are_a_geometry_or_none(data: bytes) -> None:
     try:
         shape = Wkb(data).geometry()
-    except (ValueError, IndexError):
+    except ValueError, IndexError:
         return
     assert shape["type"]

@@ -5,6 +5,7 @@ from __future__ import annotations
 import gzip
 import sqlite3
 import struct
+from contextlib import closing
 from pathlib import Path
 
 import pytest
@@ -65,7 +66,7 @@ def test_workbooks_are_told_from_zips(tmp_path: Path) -> None:
 
 def test_a_geopackage_is_told_from_other_databases(tmp_path: Path) -> None:
     path = tmp_path / "x.csv"
-    with sqlite3.connect(path) as database:
+    with closing(sqlite3.connect(path)) as database, database:
         database.execute("CREATE TABLE a (b)")
         with pytest.raises(Unreadable) as refused:
             sniffing.kind_of(path)

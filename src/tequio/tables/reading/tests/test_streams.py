@@ -4,13 +4,12 @@ from __future__ import annotations
 
 import bz2
 import gzip
-import importlib
 import io
 import lzma
 import struct
-import sys
 import tarfile
 import zlib
+from compression import zstd
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
@@ -25,8 +24,6 @@ from tequio.tables.reading.sniffing import Kind, kind_of
 from tequio.tables.reading.tests.makers import zipped
 from tequio.tables.tests.brought import bring
 from tests.chance import tries
-
-zstd = importlib.import_module("compression.zstd" if sys.version_info >= (3, 14) else "backports.zstd")
 
 TABLE = "clave,municipio\n01001,Aguascalientes\n31050,Mérida\n".encode()
 PACKERS = {

@@ -332,7 +332,11 @@ def test_calamine_counts_the_same_cells(tmp_path_factory: pytest.TempPathFactory
     sheet = workbook.read(path)
 
     ours = sum(cell is not None for row in cells(sheet) for cell in row)
-    theirs = python_calamine.load_workbook(path).get_sheet_by_index(0).to_python(skip_empty_area=False)
+    theirs = (
+        python_calamine.load_workbook(path)
+        .get_sheet_by_index(0, load_merged_cells=False)
+        .to_python(skip_empty_area=False)
+    )
     aside = sum(len(example.text.split(" | ")) for one in sheet.findings for example in one.examples)
     assert ours + aside == sum(cell != "" for row in theirs[1:] for cell in row)
 

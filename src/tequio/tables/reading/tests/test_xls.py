@@ -110,7 +110,11 @@ def test_calamine_reads_the_same_cells(tmp_path: Path) -> None:
 
     ours = [[name, float(number or "")] for _row, (name, number) in workbook.read(path).rows]
 
-    assert ours == rows[1:] == python_calamine.load_workbook(path).get_sheet_by_index(0).to_python()[1:]
+    assert (
+        ours
+        == rows[1:]
+        == python_calamine.load_workbook(path).get_sheet_by_index(0, load_merged_cells=False).to_python()[1:]
+    )
 
 
 def test_merged_cells_hidden_rows_and_the_days_of_1904_are_known(tmp_path: Path) -> None:

@@ -150,7 +150,9 @@ def copy(request: Request, public_id: str, slug: str, evaluation_id: str) -> Htt
     require(policies.can_copy_scores(request.actor, held))
     form = CopyForm(posted(request), criteria=list(held.criteria.all()))
     if form.is_valid():
-        said = {name: form.cleaned_data[name] for name in ("name", "sector", "comment")} | {"scores": form.scores}
+        said: dict[str, Any] = {name: form.cleaned_data[name] for name in ("name", "sector", "comment")} | {
+            "scores": form.scores
+        }
         with form.showing_refusals():
             actions.copy_scores(evaluation=held, **said, actor=request.actor, at=clock.now())
             messages.success(request, _("The scores are saved, marked as copied in by your role."))

@@ -177,7 +177,7 @@ def state_indicator_copy(*, piece: FormatEvidence, actor: Actor, at: datetime) -
     piece = reload_row(FormatEvidence.objects.select_related("file__original", "file__public_copy"), piece.pk)
     if not piece.is_accepted or is_copy_cited(piece, filled.commitment.urn):
         return
-    about = _event_fields(filled) | {"indicator": piece.indicator, "piece": piece.urn}
+    about: dict[str, Any] = _event_fields(filled) | {"indicator": piece.indicator, "piece": piece.urn}
     record(FormatEvidenceCopied(**about, evidence=piece.proofs), actor=actor, at=at)
 
 

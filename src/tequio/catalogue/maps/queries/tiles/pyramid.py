@@ -82,7 +82,7 @@ def _read_strokes(pyramid: sqlite3.Connection, row: Sequence[Any], zoom: int, ro
     corners, kept = tiers.read_detail(pyramid, row[ID], zoom)
     room.corners -= corners
     runs = ((kind, run) for kind, parts in kept.items() for part in parts for run in part)
-    return [Stroke(_STROKES[kind], list(map(unproject, *run))) for kind, run in runs]
+    return [Stroke(_STROKES[kind], list(map(unproject, *run, strict=False))) for kind, run in runs]
 
 
 def make_tile(layer: Layer, tile: Tile) -> bytes:
@@ -163,7 +163,7 @@ def _list_placed(layer: Layer, parquet: Path) -> Iterator[tiers.Placed]:
     for number, place, row in read_stored_places(layer, parquet):
         if place:
             west, south, east, north = box = bound_place(place)
-            cells = list(map(_plain_cell, row, layer.told))
+            cells = list(map(_plain_cell, row, layer.told, strict=False))
             is_point = place.geometry["type"] == "Point"
             end, details = (None, ()) if is_point else (project(east, south), _list_details(place.geometry))
             yield tiers.Placed(number, box, project(west, north), end, cells, details)
