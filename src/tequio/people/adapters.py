@@ -74,7 +74,7 @@ class AccountAdapter(DefaultAccountAdapter):  # type: ignore[misc]
 
     def get_reauthentication_methods(self, user: Any) -> Any:
         """Look them up once in a request: each kind of second step costs a query."""
-        known = vars(self.request).setdefault("reauthentication_methods", {})
+        known = self.request.__dict__.setdefault("reauthentication_methods", {})
         if user.pk not in known:
             known[user.pk] = super().get_reauthentication_methods(user)
         return known[user.pk]
