@@ -6,6 +6,7 @@ import ctypes
 import gc
 
 _M_TRIM_THRESHOLD, _M_MMAP_THRESHOLD, _M_ARENA_MAX = -1, -3, -8  # mallopt(3)
+_GAPS, _SMALLEST_BLOCK = 2 << 20, 32  # bytes; the first is about what mallinfo2(3) calls free once a site is loaded
 
 
 def limit_spare_memory() -> None:
@@ -13,6 +14,16 @@ def limit_spare_memory() -> None:
     if hasattr(library := ctypes.CDLL(None), "malloc_trim"):
         for option, value in ((_M_ARENA_MAX, 2), (_M_MMAP_THRESHOLD, 2 << 20), (_M_TRIM_THRESHOLD, 4 << 20)):
             library.mallopt(option, value)
+
+
+def fill_heap_gaps() -> None:
+    """Take, for good, the small gaps that loading left in the heap; call it before a fork.
+
+    A child would put its first small blocks there, such as SQLite's schema, and copy a page for each gap.
+    """
+    if hasattr(library := ctypes.CDLL(None), "malloc_trim"):
+        for _block in range(_GAPS // _SMALLEST_BLOCK):
+            library.malloc(1)
 
 
 def release_memory() -> None:

@@ -37,7 +37,7 @@ from django.utils.translation import gettext as _
 
 from tequio.config.given import hosts, logs
 from tequio.jobs import worker
-from tequio.kit.memory import limit_spare_memory, release_memory
+from tequio.kit.memory import fill_heap_gaps, limit_spare_memory, release_memory
 from tequio.kit.policy import Refused
 from tequio.record import cli as record
 
@@ -155,7 +155,9 @@ def _load_site() -> None:
     for model in apps.get_models():
         model._meta.get_fields()
     import_module("tequio.config.wsgi")  # ends by leaving all of it out of the search for rubbish
+    connections.close_all()  # SQLite's schema leaves most of the gaps
     release_memory()
+    fill_heap_gaps()
 
 
 def _require_free_port(site: Site) -> None:
