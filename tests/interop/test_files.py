@@ -29,6 +29,7 @@ from tests.interop.duckdb_client import run_sql
 from tests.interop.hard import DIRTY, connect_narrowly, publish_tables, relay, write_cells
 from tests.interop.served import Demo, Published, fetch
 from tests.programs import find_reference, need, run
+from tests.waiting import until
 
 pytestmark = [pytest.mark.slow, pytest.mark.one_database]
 ROWS = 1_000_000 if IS_SOAK else 80_000  # of the large table: 110 MB of Parquet, or 9
@@ -220,12 +221,15 @@ def test_a_distant_reader_gets_all_while_slow_clients_have_every_turn(
     hard: SimpleNamespace, ask: Callable[[str], Any]
 ) -> None:
     with ExitStack() as stack:
-        answers = []
-        for _each in range(4):
+
+        def begin_download() -> bytes:
             slow = stack.enter_context(connect_narrowly(urlsplit(hard.url).port))
             slow.sendall(f"GET {hard.large}datos.csv HTTP/1.1\r\nHost: 127.0.0.1\r\n\r\n".encode())
-            answers.append(slow.recv(12)[-3:])
-        assert answers == [b"200", b"200", b"200", b"503"]
+            return slow.recv(12)[-3:]
+
+        for _turn in range(3):  # the server may not have noticed yet that another test's clients hung up
+            until(lambda: begin_download() == b"200")
+        assert begin_download() == b"503"
         line = stack.enter_context(relay(hard.url, speed=8_000_000))
 
         found = ask(f"{line.url}{hard.large}datos.parquet")
