@@ -22,6 +22,7 @@ from typing import Any
 from django.db import DatabaseError, Error, close_old_connections, connection, transaction
 from django.db.models import Q
 from django.tasks.base import TASK_MIN_PRIORITY, TaskContext, TaskResultStatus
+from django.utils import translation
 
 from tequio.jobs import queries
 from tequio.jobs.models import Due, Pulse
@@ -55,6 +56,7 @@ def run(*, with_parent: bool = False, grace: float = math.inf) -> None:
     A long job that has not ended `grace` seconds after that goes back in line.
     """
     sys.setswitchinterval(SWITCH)
+    translation.deactivate()  # the terminal's language: what jobs write is kept in the site's, by every thread
     _Loop(parent=os.getppid() if with_parent else None, grace=grace).run()
 
 

@@ -10,8 +10,10 @@ from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from contextlib import nullcontext
 from functools import partial
 
+from django.conf import settings
 from django.db import connection, transaction
 from django.db.models import Q
+from django.utils import translation
 
 from tequio.jobs.actions import clear_journal
 from tequio.kit import words
@@ -53,7 +55,8 @@ def _replace_rows(find: Callable[[], tuple[Q, list[str]]]) -> int:
         with transaction.atomic() if is_last else nullcontext():
             mark = _mark_record()
             stale, urns = find()
-            rows = _Rows(findings.documents(urns).values())
+            with translation.override(settings.LANGUAGE_CODE):  # not that of the terminal in which a command runs
+                rows = _Rows(findings.documents(urns).values())
             with transaction.atomic():
                 held = Findable.objects.select_for_update().filter(stale).order_by("pk")
                 keys = list(held.values_list("pk", flat=True))

@@ -8,6 +8,7 @@ import subprocess
 from pathlib import Path
 
 import pytest
+from django.utils.translation import get_language
 
 from tequio.jobs.actions import give_way, job
 from tests.installation import Installation
@@ -53,6 +54,11 @@ def pass_on(diary: str, queues: list[str]) -> None:
         pass_on.using(queue_name=queues[0]).enqueue(diary=diary, queues=queues[1:])
 
 
+@job()
+def note_language(diary: str) -> None:
+    write(diary, get_language())
+
+
 def write(diary: str, word: str) -> None:
     with open(diary, "a") as page:
         page.write(word + "\n")
@@ -82,6 +88,17 @@ def test_a_polite_stop_lets_the_task_at_hand_finish(installation: Installation, 
         "from tequio.jobs.queries import *; s = state(); print('[%d, %d]' % (s.running, s.last_beat_at is not None))"
     )
     assert installation.ask(state) == [0, 1]
+
+
+@pytest.mark.one_database
+def test_jobs_speak_the_sites_language_whatever_the_terminals(installation: Installation, tmp_path: Path) -> None:
+    diary = tmp_path / "diary"
+    enqueue(installation, f"note_language.enqueue(diary={str(diary)!r})")
+    with installation.start(f"from django.utils import translation; translation.activate('en'); {WORK}") as worker:
+        spoken = until(lambda: words(diary))
+        worker.send_signal(signal.SIGTERM)
+
+    assert spoken == ["es-mx"]
 
 
 def test_no_queue_waits_for_another_and_a_stop_puts_a_long_job_back(installation: Installation, tmp_path: Path) -> None:

@@ -2,10 +2,13 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from types import SimpleNamespace
 
 import pytest
 from django.db import connection, transaction
+from django.utils import translation
+from django.utils.translation import gettext_lazy
 
 from tequio.files.events import FileForgotten
 from tequio.kit.actor import SYSTEM
@@ -43,6 +46,16 @@ def things(country, monkeypatch):
 
 def hits(text, **narrowed):
     return "".join(row.document.url[1] for row in find_forgiving(text, **narrowed).rows)
+
+
+def test_the_index_is_in_the_sites_language_whoever_makes_it(things):
+    urn = next(iter(things))
+    things[urn] = replace(things[urn], text=gettext_lazy("Commitments"))
+
+    with translation.override("en"):
+        index.rebuild()
+
+    assert (hits("compromisos"), hits("commitments")) == ("0", "")
 
 
 def test_hits_come_by_title_rank_and_newness_in_pages(country, things, monkeypatch, client):
