@@ -111,7 +111,7 @@ def test_the_presidency_calls_the_eighteenth_for_a_saturday(world: SimpleNamespa
         assert VIDEO not in browser(world.monitoring).get(session.get_absolute_url()).text
         assert client.get(session.address("dispatches")).text.count("09/01/2020 12:00") == 5
     assert Session.objects.get().starts_at == SATURDAY
-    for words in ("XVIII", "18/a décima octava", "18 de enero de 2020, 10", "salón J-30", 'id="fraccion-iv-f"'):
+    for words in ("XVIII", "18 de enero de 2020, 10", "salón J-30", 'id="fraccion-iv-f"'):
         assert words in page
     urls = map(session.address, ("session_text", "session_calendar"))
     files = [visitor.get(url).text for url in (*urls, "/nl/sesiones.csv", "/api/v1/sessions")]

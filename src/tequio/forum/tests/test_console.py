@@ -229,6 +229,18 @@ def test_a_session_that_ended_tells_its_quorum_in_the_past_and_its_true_hour(
 
 
 @pytest.mark.slow
+def test_whoever_came_after_the_roll_call_is_named_beside_its_count(board: SimpleNamespace, client: Client) -> None:
+    session, late = worlds_floor.opened(board, AT - timedelta(hours=2)), board.titulars[7]
+    note(client, session, "arrive", who=late.public_id)
+    note(client, session, "close")
+
+    said = words_of(Client(), session.get_absolute_url())
+
+    assert "Hubo quórum al abrir: 7 de 9" in said
+    assert f"Sin contar para el quórum al abrir: {late.seat.label}." in said
+
+
+@pytest.mark.slow
 @pytest.mark.postgres
 def test_too_few_lead_to_the_record_and_to_a_second_call_that_waits_for_its_hour(
     board: SimpleNamespace, client: Client

@@ -181,6 +181,12 @@ class Board:
         """The seats for which somebody came."""
         return [one.label for one in self.seats if one.comers]
 
+    @property
+    def uncounted_names(self) -> list[str]:
+        """Those of them that did not count when the roll was called: who came later, or was not accredited yet."""
+        counted = self.floor.opening.frozen["counted"] if self.floor.opening else None
+        return [one.label for one in self.seats if one.comers and counted is not None and one.id not in counted]
+
     @cached_property
     def guests(self) -> list[Person]:
         return [
