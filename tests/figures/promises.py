@@ -177,6 +177,8 @@ def tell_course(steps, today):
     yield f"{ended.count('finished'):,} de ellos verificado"
     yield f"{sum(one['status'] in FINISHED for one in steps) - len(ended):,} que aún no vencía"
     yield f"no tiene informe… de {sum(one['part'] == 'unreported' for one in due):,}"
+    moved = (one for one in steps if (one["first_ends_on"] or "9") < today < (one["ends_on"] or ""))
+    yield f"{sum(one['status'] not in FINISHED for one in moved):,} más ya habría… vencido"
 
 
 def tell_commitment(promise):

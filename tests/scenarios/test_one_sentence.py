@@ -174,5 +174,8 @@ def test_weighted_progress_adds_up_and_unknown_is_no_zero(world: SimpleNamespace
         url = reverse("tracking:commitment_progress", args=[world.jurisdiction.slug, one.public_id, one.slug])
         return squeeze(html.fromstring(Client().get(url).text).find_class("progress")[0].text_content())
 
-    assert read_progress(world.lab) == "Avance ponderado: 14 % verificado · 15 % por hacer · 71 % sin informe"
+    assert (
+        read_progress(world.lab)
+        == "Avance ponderado: 14 % verificado · 15 % por hacer · 71 % sin informe (vencido o no)"
+    )
     assert read_progress(world.sheet) == "Sin informe: no se conoce su avance."

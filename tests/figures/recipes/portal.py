@@ -43,7 +43,7 @@ def tell_sums(promises):
     late, unknown = sum(one.delay > 0 for one in promises) - silent, sum(one.is_unknown for one in promises)
     yield from (f"{late:,} de {total:,} … atrasado", f"En {silent:,} de {total:,}… algún paso")
     yield from (f"En {silent:,} más, algún paso", f"{unknown:,} de {total:,} sin informe")
-    yield from (f"{unknown:,} … plan… pasado", f"De {unknown:,} no hay informes aquí", tell_amended(promises))
+    yield from (f"{unknown:,} … plan… pasado", tell_amended(promises))
     yield f"{sum(one.is_kept for one in promises):,} ya se cumpli"
     if total in (late, silent) or not late + silent:
         yield f"{'los' if late + silent else 'Ninguno de los'} {total:,} compromisos"
@@ -90,7 +90,7 @@ def tell_card(page, data):
         "Pasó su fecha, sin informe" if one["part"] == "late_unreported" else FACES[one["status"]] for one in steps
     )
     yield from (f"{face}: {count:,}" for face, count in faces.items())
-    yield f"Atrasado: {sum(one['part'] == 'late' for one in steps):,}"
+    yield f"con atraso: {sum(one['part'] == 'late' for one in steps):,}"
     if page.name == "portal:summary":
         yield f"y {sum(one['part'] != 'verified' for one in steps) - 4} más"
 

@@ -41,6 +41,7 @@ def tell_step(data, promise, step):
         yield write_delay(step)
     yield f"{step['evidence']['accepted']} …aceptada"
     yield f"{step['evidence']['submitted']} …en revisión"
+    yield f"{step['evidence']['returned']} devuelta"
     if step["first_ends_on"] and step["ends_on"]:
         moved = days_between(step["first_ends_on"], step["ends_on"])
         yield f"{abs(moved):,} día… {'después' if moved > 0 else 'antes'} de lo acordado"

@@ -77,8 +77,8 @@ def tell_year(page, data):
         yield from (f"{value} {words}", f"{words}…{year - 1}: {before[words]}".replace("0 de 0", "0"))
     yield f"No venc…{year - 1}: {before['pasos que vencían']}".replace("0 de 0", "0")
     steps = Counter(one["standing"] for one in rows if one["kind"] == "milestone")
-    yield from (f"Verificado: {steps['verified']}", f"sin revisar: {steps['claimed']}", f"Atrasado: {steps['late']}")
-    yield f"se aplazaron: {steps['moved']}"
+    yield from (f"Verificado: {steps['verified']}", f"sin revisar: {steps['claimed']}", f"atraso: {steps['late']}")
+    yield f"con fecha aplazada: {steps['moved']}"
     yield f"Pasó su fecha, sin informe: {steps['late-unreported']}"
     yield NotOpen(
         r"(En progreso|Atorado|Incompleto|Sin empezar[^:]*): \d+", "The table tells lateness, not each status."

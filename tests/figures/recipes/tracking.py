@@ -148,7 +148,7 @@ def list_rows(page, data):
         overdue += first["days_late"] > 0
         said = [f"venció hace {step['days_late']:,} día", f"{step['days_late']:,} día… de atraso"]
         said += [f"{step['evidence']['accepted']} aceptada", f"{step['evidence']['submitted']} en revisión"]
-        said += [f"{percent(weigh_step(step)[0])} de su meta"]
+        said += [f"{step['evidence']['returned']} devuelta", f"{percent(weigh_step(step)[0])} de su meta"]
         yield from (Near(step["title"][:30], one) for one in said)
     yield f"{overdue:,} paso… rebas… su fecha original"
 

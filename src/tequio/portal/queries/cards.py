@@ -60,7 +60,7 @@ class Card:
         """The looks of its threads, each with its words and how many have it."""
         threads = [thread for row in self.rows for thread in row.threads] + list(self.undrawn)
         counts = Counter(one.face for one in threads) + Counter("late" for one in threads if one.is_reported_late)
-        words = {**WORDS, "accepted": _("Verified"), "claim": _("Under review"), "late": _("Overdue")}
+        words = {**WORDS, "accepted": _("Verified"), "claim": _("Under review"), "late": _("Of all these, overdue")}
         words["not-started"] = _("Not started or no report")
         return [(face, f"{words[face]}: {counts[face]:,}") for face in words if counts[face]]
 

@@ -39,6 +39,13 @@ def read_book(address: str) -> list[dict[str, Any]]:
     return [dict(zip(head, row, strict=True)) for row in rows]
 
 
+def test_returned_evidence_is_not_called_none(world: SimpleNamespace, at: datetime) -> None:
+    piece = worlds.hand_in(worlds.milestone(world.lab, "Reglas"), world.liaison, at)
+    worlds.give_back(piece, world.coordination, at)
+
+    assert "Evidencia: 1 devuelta" in read("/nl/atrasados/")
+
+
 @pytest.mark.postgres
 def test_an_institution_is_found_by_any_name_once_its_step_is_late(world: SimpleNamespace, at: datetime) -> None:
     join_lab(world, "Inventario", short_name="IDA2", aliases=["Contraloría hídrica"])

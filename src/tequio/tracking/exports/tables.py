@@ -72,8 +72,10 @@ MILESTONE_FIELDS = (
     column(
         "status",
         "code",
-        "not-started, in-progress, stuck, finished, incomplete, o claim: reportado como finalizado, en revisión",
-        "not-started, in-progress, stuck, finished, incomplete, or claim: reported as finished, under review",
+        "not-started, in-progress, stuck, finished, incomplete, o claim: reportado como finalizado, en revisión."
+        " Si is_confirmed es false, nadie informó: no se sabe si empezó",
+        "not-started, in-progress, stuck, finished, incomplete, or claim: reported as finished, under review."
+        " Where is_confirmed is false, nobody reported: whether it began is not known",
         heading=("Estatus", "Status"),
         codes=STANDING_CODES,
         tell=_tell_silence("is_confirmed"),

@@ -31,6 +31,7 @@ class Course:
     ahead: int = 0  # reported as finished, and not among those that were due
     ahead_verified: int = 0
     unknown: int = 0  # were due, in a past plan, and nobody reported on them
+    postponed: int = 0  # unfinished, and would be due by the day that was agreed first
 
     @property
     def is_empty(self) -> bool:
@@ -57,7 +58,11 @@ class Course:
             ahead,
         )
         silent = ngettext("This site has no report of %(n)s", "This site has no reports of %(n)s", self.unknown)
-        rest = [said % {"n": f"{count:,}"} for said, count in ((silent, self.unknown), (early, ahead)) if count]
+        moved = ngettext(
+            "%(n)s more would be due, but was postponed", "%(n)s more would be due, but were postponed", self.postponed
+        )
+        more = ((silent, self.unknown), (moved, self.postponed), (early, ahead))
+        rest = [said % {"n": f"{count:,}"} for said, count in more if count]
         return ". ".join([f"{first}; {done or nothing}", *rest])
 
     @property
@@ -127,4 +132,5 @@ def trace_course(plan: ActionPlan, verdicts: Iterable[Verdict], *, at: datetime)
     moved = sum(step.first_end.last != step.end.last for step in steps if step.end and step.first_end)
     ahead = [step.is_kept for step, _day in ended if not step.end or step.end.last > today]
     unknown = sum(step.is_unknown and step.end.last <= today for step in steps if step.end)
-    return Course(plan, curve, len(steps) - len(curve.promised), moved, len(ahead), sum(ahead), unknown)
+    postponed = sum(step.is_postponed(today) and step.end.last > today for step in steps if step.end)
+    return Course(plan, curve, len(steps) - len(curve.promised), moved, len(ahead), sum(ahead), unknown, postponed)

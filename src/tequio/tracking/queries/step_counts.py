@@ -92,7 +92,7 @@ class StepCount:
         if not found or self.is_unknown:
             return ""
         said = list_words([words % {"count": count, "n": write_amount(count)} for words, count in found], _("and"))
-        return (_("The rest: %(parts)s.") if self.parts[VERIFIED] else _("Of them: %(parts)s.")) % {"parts": said}
+        return (_("The rest: %(parts)s.") if self.parts[VERIFIED] else _("Status: %(parts)s.")) % {"parts": said}
 
     @property
     def widths(self) -> dict[str, int]:

@@ -94,3 +94,15 @@ def test_counts_a_step_as_reported_on_its_day_and_as_verified_when_its_evidence_
         Milestone.objects.filter(pk=leaf.pk).update(end=that_day.date(), precision="day")
         said = f"Hasta hoy debían terminarse {due + 1} pasos; 1 está terminado y verificado"
         assert queries.course_of(world.plan, at=later).finding == said
+
+
+@pytest.mark.django_db
+def test_a_postponed_step_is_told_beside_those_that_were_due(that_day: datetime) -> None:
+    world = worlds.nuevo_leon(that_day)
+    leaf, day, week = worlds.add_steps(world.lab, 1)[0], that_day.date(), timedelta(days=7)
+    said = "1 más ya habría vencido, pero se aplazó"
+    before, after = day - week, day + week
+    for first, end, is_told in ((before, after, True), (before, day, False), (after, after, False)):
+        Milestone.objects.filter(pk=leaf.pk).update(end=end, original_ends_on=first, precision="day")
+        with translation.override("es"):
+            assert (said in queries.course_of(world.plan, at=that_day).finding) == is_told

@@ -96,11 +96,11 @@ def test_answers_first_with_its_steps_kept_late_and_unproven(world: SimpleNamesp
     [
         ("k", "Es responsable de un paso, ya verificado. Otra persona revisó y aceptó la evidencia."),
         ("kk", "Es responsable de 2 pasos, todos verificados. Otra persona revisó y aceptó la evidencia."),
-        ("l", "Es responsable de un paso, aún sin verificar. De ellos: 1 atrasado."),
+        ("l", "Es responsable de un paso, aún sin verificar. Situación: 1 atrasado."),
         (
             "cc",
             "Es responsable de 2 pasos y ninguno está verificado aún."
-            " De ellos: 2 reportados como terminados sin verificar.",
+            " Situación: 2 reportados como terminados sin verificar.",
         ),
         ("kp", "Es responsable de 2 pasos. Verificados: 1. Los demás: 1 pendiente sin atraso."),
         ("", "No es responsable de ningún paso. Ningún compromiso público la menciona."),

@@ -162,6 +162,6 @@ def _say_proof(row: queries.LeafRow) -> list[str]:
             ngettext("%(n)s item of evidence under review", "%(n)s items of evidence under review", waiting)
             % {"n": waiting}
         )
-    if not row.has_evidence and (row.is_late or row.is_claim):
+    if not (row.has_evidence or row.returned_count) and (row.is_late or row.is_claim):
         found.append(_("no evidence"))
     return [*found, row.reason_of_delay] if row.reason_of_delay else found

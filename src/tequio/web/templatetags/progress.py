@@ -20,7 +20,7 @@ def write_progress(verified: int, reported: int, unknown: int | str) -> str:
         (_("%(share)s verified"), verified),
         (_("%(share)s reported, not verified"), reported - verified),
         (_("%(share)s still to do"), 100 - reported - silent),
-        (_("%(share)s with no report"), silent),
+        (_("%(share)s with no report (due or not)"), silent),
     )
     said = " · ".join(words % {"share": write_percent(share)} for words, share in parts if share)
     return _("Weighted progress: %(parts)s") % {"parts": said}

@@ -194,7 +194,7 @@ class Story:
         counts = Counter(one.face for one in self.threads) + Counter(
             "late" for one in self.threads if one.is_reported_late
         )
-        words = {**WORDS, "not-started": _("Not started or no report"), "late": _("Overdue")}
+        words = {**WORDS, "not-started": _("Not started or no report"), "late": _("Of all these, overdue")}
         found = [(face, f"{words[face]}: {counts[face]:,}") for face in words if counts[face]]
         return found + [("", _("Of all these, moved to a later date: %(n)s") % {"n": f"{moved:,}"})] * bool(moved)
 
