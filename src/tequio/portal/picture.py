@@ -179,7 +179,7 @@ def _draw_in_columns(canvas: Canvas, card: Card) -> None:
     _x, y = canvas.write((LEFT, y + 20), card.headline, ("heading", large), DYES.get(card.dye, INK), right, most=3)
     lines = max(3, int((FOOT - 60 - y) / (small * 1.32)))
     canvas.write((LEFT, y + 14), card.detail, ("text", small), COCHINEAL if card.is_warning else INK, right, lines)
-    _x, y = canvas.write((MIDDLE, 98), card.caption, ("bold", 22), INK, most=2)
+    _x, y = canvas.write((MIDDLE, 98), card.caption, ("bold", 22), INK, most=5 if card.course else 2)
     if card.course:
         _draw_course(canvas, card.course, y + 44)
     height = min(124, (FOOT - 60 - y) / max(1, len(card.rows)) - 46)

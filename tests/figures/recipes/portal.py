@@ -43,7 +43,7 @@ def tell_sums(promises):
     late, unknown = sum(one.delay > 0 for one in promises) - silent, sum(one.is_unknown for one in promises)
     yield from (f"{late:,} de {total:,} … atrasado", f"En {silent:,} de {total:,}… algún paso")
     yield from (f"En {silent:,} más, algún paso", f"{unknown:,} de {total:,} sin informe")
-    yield from (f"{unknown:,} … plan… pasado", tell_amended(promises))
+    yield from (f"De {unknown:,}, de…plan… pasado", tell_amended(promises))
     yield f"{sum(one.is_kept for one in promises):,} ya se cumpli"
     if total in (late, silent) or not late + silent:
         yield f"{'los' if late + silent else 'Ninguno de los'} {total:,} compromisos"

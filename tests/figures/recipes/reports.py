@@ -36,7 +36,7 @@ def tell_answer(rows):
 
 def tell_news(rows):
     failed = count(rows, "session", "no-quorum")
-    yield from (f"{count(rows, 'plan')} plan…de acción", f"Se registr… {count(rows, 'gathering')} encuentro")
+    yield from (f"{count(rows, 'plan')} plan…de acción", f"Se informó de {count(rows, 'gathering')} encuentro")
     yield from (f"Hubo {count(rows, 'session') - failed} sesi", f"{failed} sesi…quórum")
     yield from (f"{count(rows, 'consultation')} consulta", f"{count(rows, 'dataset')} conjunto")
 

@@ -47,8 +47,8 @@ class Sums:
     @property
     def unknown_in_words(self) -> str:
         said = ngettext(
-            "%(n)s is of a past plan, and this site has no report of whether it was completed.",
-            "%(n)s are of past plans, and this site has no report of whether they were completed.",
+            "Of %(n)s, in a past plan, this site has no report of whether it was completed.",
+            "Of %(n)s, in past plans, this site has no report of whether they were completed.",
             self.unknown,
         )
         return said % {"n": f"{self.unknown:,}"} if self.unknown else ""

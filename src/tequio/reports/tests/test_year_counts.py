@@ -51,7 +51,7 @@ def test_overdue_answers_failed_sessions_and_small_crowds(world: SimpleNamespace
     assert supposing(world.answered, read, due_on=TODAY - DAY, answered_at=at + DAY).talk[0].is_bad
     assert supposing(world.waiting, read, state="hidden").talk[0].count == 1
     assert supposing(world.session, read, state="not-held").news[1:4] == [
-        "1 event was held",
+        "1 event was reported",
         "1 session lacked its quorum",
         "1 consultation opened",
     ]

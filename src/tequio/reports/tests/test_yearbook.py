@@ -139,7 +139,7 @@ def test_each_number_leads_to_its_list_and_so_does_that_of_the_year_before(world
         is_nothing = where and anchor == "abierto"  # none was opened in 2023, nor the year before it
         assert is_nothing or (before if where else page).xpath(f"//*[@id='{anchor}']"), address
     figures = say(page, "//*[contains(@class, 'tallied')]")
-    assert "0 events held In all of 2023: 1 1 dataset opened In all of 2023: 0" in figures
+    assert "0 events reported In all of 2023: 1 1 dataset opened In all of 2023: 0" in figures
     assert "0 commitments began In all of 2023: 1" in figures
     assert page.xpath("//*[@id='abierto']//@href") == [opened.get_absolute_url()]
     assert before.xpath("//*[@id='encuentros']//@href") == [met.get_absolute_url()]
@@ -240,8 +240,8 @@ def test_a_gathering_that_is_known_only_by_its_year_stands_in_no_month(world: Si
 
     assert "January" not in say(page)
     assert "March 2025" in say(page, "//*[@id='encuentros']")
-    assert say(page, "//*[@id='meses']//li") == "March 1 event was held Month not known 1 event was held"
-    assert "2 events held" in say(page)
+    assert say(page, "//*[@id='meses']//li") == "March 1 event was reported Month not known 1 event was reported"
+    assert "2 events reported" in say(page)
 
 
 @pytest.mark.slow

@@ -49,7 +49,7 @@ _WORDS: dict[str, dict[str, Any]] = {
     },
     "unproven": {
         "title": _("What has no evidence"),
-        "explanation": _("Milestones without any evidence. The earliest deadline comes first."),
+        "explanation": _("Due or not, none has evidence accepted or under review. The earliest deadline comes first."),
         "nothing": _("Every milestone has evidence"),
         "counted": ngettext_lazy(
             "%(n)d milestone has no evidence on this site.", "%(n)d milestones have no evidence on this site.", "n"

@@ -87,7 +87,7 @@ class Happenings:
         plans, asked, opened = len(self.plans), len(self.consultations), len(self.datasets)
         counts = (
             (ngettext("%(n)s action plan was published", "%(n)s action plans were published", plans), plans),
-            (ngettext("%(n)s event was held", "%(n)s events were held", met), met),
+            (ngettext("%(n)s event was reported", "%(n)s events were reported", met), met),
             (ngettext("%(n)s session was held", "%(n)s sessions were held", sat), sat),
             (ngettext("%(n)s session lacked its quorum", "%(n)s sessions lacked their quorum", failed), failed),
             (ngettext("%(n)s consultation opened", "%(n)s consultations opened", asked), asked),

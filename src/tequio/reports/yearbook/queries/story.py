@@ -220,7 +220,7 @@ class Story:
                 "late" * bool(late),
             ),
             Figure(proven, steps, "meses", "none" * (not due)),
-            Figure(f"{met:,}", ngettext("event held", "events held", met), "encuentros"),
+            Figure(f"{met:,}", ngettext("event reported", "events reported", met), "encuentros"),
             Figure(f"{opened:,}", ngettext("dataset opened", "datasets opened", opened), "abierto"),
         ]
 
