@@ -137,6 +137,12 @@ def test_what_a_source_tells_is_found_by_following_links(
     assert [str(one) for one in find_missing(bare, text) if not " ".join(one.must).startswith(unsaid)] == []
 
 
+def test_a_plan_and_its_reports_have_one_last_day(tmp_path_factory: pytest.TempPathFactory) -> None:
+    text = " ".join(one["text"] for one in ask_demo(tmp_path_factory, "pages", READ, 365)["nl"].values())
+
+    assert set(re.findall(r"Con información hasta el [^.]*?(\d{4})", text)) == {"2024"}
+
+
 @pytest.mark.parametrize("days", [0, 365])
 def test_nothing_is_held_against_a_real_institution(tmp_path_factory: pytest.TempPathFactory, days: int) -> None:
     held = ask_demo(tmp_path_factory, "held", HELD, days)

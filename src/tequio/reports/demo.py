@@ -105,6 +105,7 @@ def tell_finished(plan: ActionPlan, told: _Told, who: _Told) -> None:
 def tell_last_day(plan: ActionPlan, told: _Told, who: _Told) -> None:
     """Say up to which day the sources tell of a plan."""
     close_reporting(plan=plan, on=date.fromisoformat(told["on"]), source=told["source"], **who)
+    plan.refresh_from_db()  # later lines of the story read this row
 
 
 def tell_photograph(plan: ActionPlan, told: _Told, who: _Told) -> None:

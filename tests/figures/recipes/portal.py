@@ -43,7 +43,7 @@ def tell_sums(promises):
     late, unknown = sum(one.delay > 0 for one in promises) - silent, sum(one.is_unknown for one in promises)
     yield from (f"{late:,} de {total:,} … atrasado", f"En {silent:,} de {total:,}… algún paso")
     yield from (f"En {silent:,} más, algún paso", f"{unknown:,} de {total:,} sin informe")
-    yield from (f"De {unknown:,}, de…plan… pasado", tell_amended(promises))
+    yield from (f"{unknown:,}, que … plan… pasado", tell_amended(promises))
     yield f"{sum(one.is_kept for one in promises):,} ya se cumpli"
     if total in (late, silent) or not late + silent:
         yield f"{'los' if late + silent else 'Ninguno de los'} {total:,} compromisos"
@@ -73,8 +73,9 @@ def count_late(page, data):
     late = [one for one in list_promises(data) if one.delay]
     yield f"{len(late):,} compromiso… fecha prometida"
     for one in late:
-        accepted, waiting = (sum(step["evidence"][state] for step in one.steps) for state in ("accepted", "submitted"))
-        phrases = (f"{one.delay:,} día", f"{accepted} aceptada", f"{waiting} en revisión")
+        words = {"accepted": "aceptada", "submitted": "en revisión", "returned": "devuelta"}
+        phrases = [f"{sum(step['evidence'][state] for step in one.steps)} {word}" for state, word in words.items()]
+        phrases.append(f"{one.delay:,} día")
         yield from (Near(one.row["title"], phrase) for phrase in phrases)
 
 

@@ -30,10 +30,11 @@ ORDERS = {
 
 @dataclass(frozen=True)
 class LateRow(Strip):
-    """A late commitment, with how many pieces of evidence were accepted and how many wait for their review."""
+    """A late commitment, with how many pieces of evidence were accepted, wait for their review, or were returned."""
 
     accepted: int
     waiting: int
+    returned: int = 0
 
     @property
     def evidence_url(self) -> str:
@@ -47,7 +48,9 @@ class LateRow(Strip):
         """Its evidence in words."""
         accepted = ngettext("%(n)s item accepted", "%(n)s items accepted", self.accepted) % {"n": self.accepted}
         waiting = ngettext("%(n)s item under review", "%(n)s items under review", self.waiting) % {"n": self.waiting}
-        return ", ".join([accepted] * bool(self.accepted) + [waiting] * bool(self.waiting))
+        returned = ngettext("%(n)s returned", "%(n)s returned", self.returned) % {"n": self.returned}
+        counted = ((accepted, self.accepted), (waiting, self.waiting), (returned, self.returned))
+        return ", ".join(words for words, count in counted if count)
 
 
 def find_late(
@@ -90,8 +93,9 @@ def read_late(keys: Iterable[int], *, at: datetime) -> list[LateRow]:
     pieces: dict[int, Counter[str]] = defaultdict(Counter)
     for key, state, count in _count_pieces(wanted):
         pieces[key][state] = count
+    states = (EvidenceState.ACCEPTED, EvidenceState.SUBMITTED, EvidenceState.RETURNED)
     return [
-        LateRow(strips[key].verdict, pieces[key][EvidenceState.ACCEPTED], pieces[key][EvidenceState.SUBMITTED])
+        LateRow(strips[key].verdict, *(pieces[key][state] for state in states))
         for key in wanted
         if key in strips and strips[key].days
     ]

@@ -44,6 +44,7 @@ def test_returned_evidence_is_not_called_none(world: SimpleNamespace, at: dateti
     worlds.give_back(piece, world.coordination, at)
 
     assert "Evidencia: 1 devuelta" in read("/nl/atrasados/")
+    assert "sus pasos: 1 devuelta" in read("/atrasados/")
 
 
 @pytest.mark.postgres
