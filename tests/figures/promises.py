@@ -178,7 +178,7 @@ def tell_course(steps, today):
     yield f"{sum(one['status'] in FINISHED for one in steps) - len(ended):,} que aún no vencía"
     yield f"no tiene informe… de {sum(one['part'] == 'unreported' for one in due):,}"
     moved = (one for one in steps if (one["first_ends_on"] or "9") < today < (one["ends_on"] or ""))
-    yield f"{sum(one['status'] not in FINISHED for one in moved):,} más ya habría… vencido"
+    yield f"{sum(one['status'] not in FINISHED for one in moved):,} más debía… terminarse ya"
 
 
 def tell_commitment(promise):

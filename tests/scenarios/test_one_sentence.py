@@ -176,6 +176,6 @@ def test_weighted_progress_adds_up_and_unknown_is_no_zero(world: SimpleNamespace
 
     assert (
         read_progress(world.lab)
-        == "Avance ponderado: 14 % verificado · 15 % por hacer · 71 % sin informe (vencido o no)"
+        == "Avance ponderado: 14 % verificado · 15 % por hacer · 71 % sin informe (haya llegado o no su fecha)"
     )
     assert read_progress(world.sheet) == "Sin informe: no se conoce su avance."

@@ -81,12 +81,12 @@ def test_weights_are_refused_above_a_hundred_and_progress_is_reported_before_it_
         write_the_tree(world, visit)
         publish(world)
         pieces = report(world, "1", 3)
-        assert figures(world, visit) == {"reported, not verified": 35, "with no report": 65}
+        assert figures(world, visit) == {"reported, not verified": 35, "with no report (due or not)": 65}
         pieces += report(world, "2", 2)
-        assert figures(world, visit) == {"reported, not verified": 51, "with no report": 49}
+        assert figures(world, visit) == {"reported, not verified": 51, "with no report (due or not)": 49}
         for piece in pieces:
             worlds.accept(piece, world.monitoring, AT)
-        assert figures(world, visit) == {"verified": 51, "with no report": 49}
+        assert figures(world, visit) == {"verified": 51, "with no report (due or not)": 49}
         anybody_computes_it_again(world, visit)
 
 

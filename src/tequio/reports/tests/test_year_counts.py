@@ -82,7 +82,7 @@ def test_each_step_in_the_month_in_which_it_first_fell_due(world: SimpleNamespac
         "2 milestones fell due: 1 awaiting review, 1 still overdue",
     ]
     assert (dict(story.legend)["late"], story.next_year, story.before, len(story.months[5].happenings.by_day)) == (
-        "Overdue: 1",
+        "Of all these, overdue: 1",
         "2024",
         None,
         5,

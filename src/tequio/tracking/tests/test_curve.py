@@ -100,7 +100,7 @@ def test_counts_a_step_as_reported_on_its_day_and_as_verified_when_its_evidence_
 def test_a_postponed_step_is_told_beside_those_that_were_due(that_day: datetime) -> None:
     world = worlds.nuevo_leon(that_day)
     leaf, day, week = worlds.add_steps(world.lab, 1)[0], that_day.date(), timedelta(days=7)
-    said = "1 más ya habría vencido, pero se aplazó"
+    said = "1 más debía terminarse ya, pero se aplazó"
     before, after = day - week, day + week
     for first, end, is_told in ((before, after, True), (before, day, False), (after, after, False)):
         Milestone.objects.filter(pk=leaf.pk).update(end=end, original_ends_on=first, precision="day")
