@@ -6,7 +6,8 @@ import sqlite3
 from collections.abc import Callable, Iterator
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import closing
-from threading import Barrier
+from threading import Barrier, get_ident
+from typing import Any
 from unittest.mock import patch
 
 import pytest
@@ -37,6 +38,24 @@ def database_in_a_file(request: pytest.FixtureRequest) -> Iterator[None]:
         yield
         connection.close()
     connections["default"] = in_memory
+
+
+@pytest.fixture(autouse=True)
+def statements_by_thread(request: pytest.FixtureRequest) -> Iterator[None]:
+    """Give each thread of a live server statements of its own, by a comment.
+
+    Python's sqlite3 caches them by their text, and hands one to two threads at once (python/cpython#118172).
+    """
+    if connection.vendor != "sqlite" or "live_server" not in request.fixturenames:
+        yield
+        return
+
+    def mark(execute: Callable[..., Any], sql: str, *more: Any) -> Any:
+        return execute(f"{sql} /* {get_ident()} */", *more)
+
+    request.getfixturevalue("transactional_db")
+    with connection.execute_wrapper(mark):
+        yield
 
 
 def do_together[Result](*acts: Callable[[], Result]) -> list[Result]:
