@@ -167,6 +167,7 @@ def _paper_data(paper: Paper) -> dict[str, Any]:
         "subtitle": paper.subtitle,
         "is_report": paper.is_report,
         "contents": _contents_data(paper) if paper.has_contents else None,
+        "cover": _block_data(paper.cover) if paper.cover and paper.has_contents else None,
         "linked": {text: split_links(text) for one in blocks for text in _list_texts(one) if "://" in text},
         "header": paper.header,
         "footer": paper.footer,
@@ -190,7 +191,7 @@ def _contents_data(paper: Paper) -> dict[str, Any]:
 
 def fits_title_page(paper: Paper, entries: int) -> bool:
     """Say whether contents of so many entries stand below the title, and not on a page of their own."""
-    return entries <= (0 if paper.is_landscape else _FEW_ENTRIES)
+    return entries <= (0 if paper.is_landscape or paper.cover else _FEW_ENTRIES)
 
 
 def _list_texts(block: Block) -> Sequence[str]:

@@ -167,7 +167,8 @@ class Paper:
     data are of, ISO, so that the same data make the same bytes. `address` is the page that says the same, for whoever
     holds the paper: a telephone reads it. With `rest`, the paper ends with its first page: what has no room there is
     left out, section by section, and this sentence says where it is. A report `has_contents`: a title page and a table
-    of contents. `mark` is kept, unread, in the properties of a file to edit, and comes back with its passages.
+    of contents; the title page shows its `cover`. `mark` is kept, unread, in the properties of a file to edit, and
+    comes back with its passages.
     """
 
     title: str
@@ -185,6 +186,7 @@ class Paper:
     subtitle: str = ""
     has_contents: bool = False
     mark: str = ""
+    cover: Photo | None = None
 
     @property
     def shown_blocks(self) -> tuple[Block, ...]:

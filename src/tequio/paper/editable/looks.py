@@ -84,5 +84,5 @@ _TITLE_PAGE = replace(_shape_heading(28), before=80, after=14, colour=ACCENT, ru
 def choose_looks(paper: Paper) -> dict[str, Look]:
     """Return the styles of a paper by their names; each of its passages has one of its own."""
     own = {name_own_style(n): Look(after=7, based=OWN_WORDS) for n, _passage in enumerate(paper.passages, 1)}
-    title = {"Title": _TITLE_PAGE} if paper.has_contents else {}
+    title = {"Title": replace(_TITLE_PAGE, before=18) if paper.cover else _TITLE_PAGE} if paper.has_contents else {}
     return LOOKS | (_OF_REPORTS if paper.is_report else {}) | title | own

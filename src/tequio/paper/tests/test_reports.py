@@ -182,3 +182,15 @@ def test_the_open_text_is_a_whole_package_with_language_page_numbers_and_alterna
 def test_the_contents_are_called_in_the_language_of_the_paper(write: Callable[[Paper], bytes]) -> None:
     assert "Contents" in [line.text for line in reading.read(write(LONG)).lines]
     assert "Contenido" in [line.text for line in reading.read(write(REPORT)).lines]
+
+
+@pytest.mark.slow
+def test_its_cover_stands_on_the_title_page_of_each_file() -> None:
+    paper = replace(REPORT, cover=Photo(take_photo((900, 600)), "Una asamblea", "La apertura", "Fuente: Archivo"))
+    made = typeset.pdf(paper)
+    assert find_faults(made, page.ValidationProfile.PDF_UA_1) == []
+    with pikepdf.open(BytesIO(made)) as document:
+        assert "Una asamblea" in [one.get("/Alt") for one in document.objects if isinstance(one, pikepdf.Dictionary)]
+    for data, part in ((write_docx(paper), "word/document.xml"), (write_odt(paper), "content.xml")):
+        held = zipfile.ZipFile(BytesIO(data)).read(part).decode()
+        assert held.index("Una asamblea") < held.index("Fuente: Archivo") < held.index(paper.title)

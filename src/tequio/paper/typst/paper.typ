@@ -102,12 +102,20 @@
   outline(title: none, depth: paper.contents.depth + 1)
 }
 
+// It takes the room that the title leaves: a wide photograph is trimmed to fill it, an upright one stands whole.
+#let cover(one) = {
+  let fit = if one.ratio > 1.15 and one.ratio < 3 { "cover" } else { "contain" }
+  block(width: 100%, height: 1fr, fill: cotton, above: 0.8cm, below: 5pt, image(bytes(one.svg), format: "svg", alt: one.alt, width: 100%, height: 100%, fit: fit))
+  let said = (one.caption, one.credit).filter(part => part != "")
+  if said != () { align(right, par(leading: 0.45em, text(size: 8pt, fill: faint, said.join(" · ")))) }
+}
+
 // A title page: it has the contents too, if they are few.
 #let title-page() = {
   let is-short = paper.contents.is_short
   page(header: text(size: 8.5pt, weight: "semibold", paper.notice), footer: none, {
     if paper.letterhead != none { letterhead(paper.letterhead) }
-    v(1fr)
+    if paper.cover != none { cover(paper.cover); v(0.7cm) } else { v(1fr) }
     {
       show heading: set text(size: if paper.title.len() > 110 { 23pt } else { 30pt })
       set par(leading: 0.45em)
@@ -116,8 +124,8 @@
     if paper.subtitle != "" { par(text(size: 15pt, fill: faint, plain(paper.subtitle))) }
     v(0.8em)
     fret
-    v(if is-short { 0.5fr } else { 2fr })
-    if is-short { contents(); v(0.7fr) }
+    v(if paper.cover != none { 0.7cm } else if is-short { 0.5fr } else { 2fr })
+    if is-short and paper.cover == none { contents(); v(0.7fr) }
     let code = if paper.qr != "" { link(paper.address, image(bytes(paper.qr), format: "svg", width: 2.1cm, alt: paper.address)) }
     grid(columns: (1fr, auto), column-gutter: 2em, align: bottom, text(size: 9pt, fill: faint, {
       for one in (paper.header, paper.footer).filter(one => one != "") { plain(one); linebreak() }
