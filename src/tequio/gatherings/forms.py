@@ -73,14 +73,18 @@ class GatheringForm(RefusableForm):
     )
 
     def __init__(
-        self, *args: Any, jurisdiction: Jurisdiction, gathering: Gathering | None = None, **kwargs: Any
+        self,
+        *args: Any,
+        jurisdiction: Jurisdiction,
+        gathering: Gathering | None = None,
+        like: Gathering | None = None,
+        **kwargs: Any,
     ) -> None:
-        if gathering is not None:
+        if start := gathering or like:
             names = ("kind", "title", "hours", "venue", "url", "accessibility", "purpose", "convener")
             more = ("presence", "region", "on_implementation", "is_for_servants")
-            kwargs["initial"] = {name: getattr(gathering, name) for name in (*names, *more)} | {
-                "on": when(gathering.on, gathering.precision)
-            }
+            day: dict[str, Any] = {"on": when(start.on, start.precision)} if gathering else {"url": ""}
+            kwargs["initial"] = {name: getattr(start, name) for name in (*names, *more)} | day
         super().__init__(*args, **kwargs)
         self.gathering, self.question = gathering, ""
         for name in ("venue", "url"):

@@ -77,6 +77,14 @@ def questionnaires_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Ques
     return found.exclude(state=State.DRAFT)
 
 
+def find_last_questionnaire(place: Jurisdiction) -> Questionnaire | None:
+    """Return the questionnaire that the people of a place wrote last: none that the site wrote for something else."""
+    found = Questionnaire.objects.filter(jurisdiction=place).exclude(audience=Audience.ASKED)
+    for keys in reserved.ask():
+        found = found.exclude(pk__in=keys)
+    return found.order_by("pk").last()
+
+
 def with_counts(found: QuerySet[Questionnaire]) -> QuerySet[Questionnaire]:
     """Add how many answers each received, and how many more were merged: duplicates, and what was corrected."""
     counted = Q(versions__responses__state=ResponseState.SUBMITTED, versions__responses__merged_into=None)

@@ -101,7 +101,15 @@ class WorkshopForm(RefusableForm):
         label=_("It is about how the action plan is being carried out"), required=False
     )
 
-    def __init__(self, data: Any, *, place: Jurisdiction, gathering: Gathering | None = None, **kwargs: Any) -> None:
+    def __init__(
+        self,
+        data: Any,
+        *,
+        place: Jurisdiction,
+        gathering: Gathering | None = None,
+        like: Workshop | None = None,
+        **kwargs: Any,
+    ) -> None:
         super().__init__(data, **kwargs)
         self.gathering, self.question = gathering, ""
         fields: Any = self.fields
@@ -116,6 +124,9 @@ class WorkshopForm(RefusableForm):
         if gathering:
             self._start_from(gathering)
             self.fields |= ask_about_change(gathering)
+        elif like:
+            self._start_from(like.gathering)
+            self.initial = {**self.initial, "on": None, "url": ""}  # a call's link is of its day
 
     def _start_from(self, met: Gathering) -> None:
         self.initial = {name: getattr(met, name) for name in self.fields if hasattr(met, name)} | {

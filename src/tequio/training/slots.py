@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from datetime import datetime
 
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings import queries as gatherings
@@ -30,7 +31,7 @@ from tequio.training.reporting import slots as reporting
 from tequio.training.seating import slots as seating
 from tequio.training.surveys import slots as surveys
 from tequio.training.vocab import PART_CODE
-from tequio.web.ways import Link
+from tequio.web.ways import COPIED, Link
 
 PART = Part(
     PART_CODE,
@@ -74,6 +75,8 @@ def list_workshop_panels(gathering: Gathering, actor: Actor, at: datetime) -> li
     links = [Link(_("Programme"), workshop.address("programme"))] if may_edit else []
     if policies.can_manage_workshop(actor, workshop):
         links += [one for answer in queries.tools.ask(workshop) for one in answer]
+        create_url = reverse("training:create", args=[gathering.jurisdiction.slug])
+        links.append(Link(_("Copy it for another day"), f"{create_url}?{COPIED}={workshop.public_id}"))
     more = filter(None, queries.panels.ask(workshop, actor, at))
     return [*_present_workshop(workshop), Panel(5, "training/_tools.html", {"links": links}), *more]
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -16,11 +17,12 @@ from tequio.gatherings.queries import find_gathering, warn_of_mails
 from tequio.gatherings.vocab import Kind
 from tequio.kit import clock
 from tequio.kit.policy import require
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Officer, Request
 from tequio.record import queries as record
 from tequio.training import actions, forms, policies, queries
 from tequio.training.lists import CYCLES, TO_WORKSHOPS
-from tequio.training.models import Cycle
+from tequio.training.models import Cycle, Workshop
 from tequio.training.queries.cycles import find_cycle, list_stages, write_cycle
 from tequio.training.vocab import MOST_SEGMENTS
 from tequio.web.downloads import answer_file
@@ -28,7 +30,7 @@ from tequio.web.forms import add_blank_rows, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
-from tequio.web.ways import Link
+from tequio.web.ways import COPIED, Link, link_last_copy
 
 
 @require_safe
@@ -39,23 +41,37 @@ def show_workshop(request: Request, public_id: str) -> HttpResponse:
 
 @login_required
 def create_workshop(request: Request) -> HttpResponse:
-    """Write down a workshop, to come or past."""
+    """Write down a workshop, to come or past; or the copy of another."""
     place, actor = request.jurisdiction, request.actor
     require(can_manage_gatherings(actor, place))
+    like = queries.find_workshop(request, copied) if (copied := request.GET.get(COPIED)) else None
     start = {
         "stage": request.GET.get("etapa"),
         "convener": actor.institution_id if isinstance(actor, Officer) else None,
     }
     return answer_form(
         request,
-        forms.WorkshopForm(posted(request), place=place, initial=start),
-        partial(actions.draft_workshop, jurisdiction=place),
-        title=_("Add a workshop"),
-        lede=_("One that is to come, or one that took place. It is a draft until you announce or report it."),
+        forms.WorkshopForm(posted(request), place=place, like=like, initial=start),
+        partial(actions.draft_workshop, jurisdiction=place, like=like),
+        **_word_beginning(place, like),
         back=TO_WORKSHOPS.link(place),
         done=_("It was written down."),
         then=redirect,
     )
+
+
+def _word_beginning(place: Jurisdiction, like: Workshop | None) -> dict[str, Any]:
+    if like:
+        lede = _(
+            "Give it its day. Its programme, public materials and data cards come along; people, answers and "
+            "photographs do not. It is a draft until you announce or report it."
+        )
+        return {"title": _("Copy “%(title)s”") % {"title": like}, "lede": lede}
+    return {
+        "title": _("Add a workshop"),
+        "lede": _("One that is to come, or one that took place. It is a draft until you announce or report it."),
+        "shortcut": link_last_copy(queries.find_last_workshop(place)),
+    }
 
 
 @login_required

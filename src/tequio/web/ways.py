@@ -15,6 +15,8 @@ from tequio.kit.part import keep_used
 
 # What people call a kind of file, where that is not its extension in capitals.
 _FORMATS = {"docx": "Word", "odt": "LibreOffice", "xlsx": "Excel", "geojson": "GeoJSON", "xlsform": "XLSForm"}
+# In the address of a form that begins a thing: the public id of the one that it is a copy of.
+COPIED = "copia"
 
 
 @dataclass(frozen=True)
@@ -54,6 +56,11 @@ def links_of(ways: Sequence[Way], request: Any, row: Any = None) -> list[Link]:
     """Return the links that this reader may follow."""
     place = request.jurisdiction
     return keep_used(one.link(place, row) for one in ways if one.may(request.actor, row or place))
+
+
+def link_last_copy(last: Any) -> Link | None:
+    """Return the way from the form that begins a thing to the same form, filled in as the last one, if there is one."""
+    return last and Link(_("Copy the last one: “%(title)s”") % {"title": last}, f"?{COPIED}={last.public_id}")
 
 
 def _write_download(extension: str, what: Any = "") -> str:

@@ -28,7 +28,7 @@ from tequio.web.forms import WithdrawalForm, posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
-from tequio.web.ways import Link
+from tequio.web.ways import COPIED, Link
 
 PER_PAGE = 20
 _PARTS = ("attendance", "moments", "lessons", "tasks")
@@ -96,14 +96,15 @@ def download_report(request: Request, public_id: str) -> HttpResponse:
 
 @login_required
 def create(request: Request) -> HttpResponse:
-    """Write down a gathering."""
+    """Write down a gathering, or the copy of another."""
     place = request.jurisdiction
     require(policies.can_manage_gatherings(request.actor, place))
+    like = queries.find_gathering(request, copied) if (copied := request.GET.get(COPIED)) else None
     return answer_form(
         request,
-        forms.GatheringForm(posted(request), jurisdiction=place),
+        forms.GatheringForm(posted(request), jurisdiction=place, like=like),
         partial(actions.WORKFLOW.draft, jurisdiction=place),
-        title=_("Add an event"),
+        title=_("Copy “%(title)s”") % {"title": like} if like else _("Add an event"),
         back=GATHERINGS.link(request),
         done=_("It was written down."),
         then=redirect,

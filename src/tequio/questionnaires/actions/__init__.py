@@ -4,6 +4,7 @@ from tequio.questionnaires.actions.languages import add_language, remove_languag
 from tequio.questionnaires.actions.questionnaires import (
     change_questionnaire,
     close_questionnaire,
+    copy_questionnaire,
     delete_questionnaire,
     open_questionnaire,
     reopen_questionnaire,

@@ -14,7 +14,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.locking import lock_row
 from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
-from tequio.questionnaires import policies, queries
+from tequio.questionnaires import document, policies, queries
 from tequio.questionnaires.actions import _laying, _wording
 from tequio.questionnaires.events import (
     QuestionnaireClosed,
@@ -58,12 +58,24 @@ def open_questionnaire(
     `languages` holds a code and a name for each, first the one that the questions are written in.
     """
     require(policies.can_manage_questionnaires(actor, jurisdiction))
-    made = Questionnaire(jurisdiction=jurisdiction, retention_days=RETENTION_DAYS)
-    _fill_questionnaire(made, values)
-    made.save()
-    version = Version.objects.create(questionnaire=made, number=1, languages=_wording.tidy_languages(languages))
-    _laying.create_sections(version, sections)
+    made = _save_draft(jurisdiction, values, sections, languages)
     trace = QuestionnaireDrafted(tenant=jurisdiction.urn, subject=made.urn, after=_questionnaire_values(made))
+    audit(trace, actor=actor, at=at)
+    return made
+
+
+@transaction.atomic
+def copy_questionnaire(*, like: Questionnaire, values: Mapping[str, Any], actor: Actor, at: datetime) -> Questionnaire:
+    """Open a draft with the settings of another, but for `values`, and the questions that it asks; no answer."""
+    require(policies.can_manage_questionnaires(actor, like.jurisdiction))
+    version = queries.version_in_force(like) or like.versions.get()
+    made = _save_draft(
+        like.jurisdiction,
+        {name: getattr(like, name) for name in FIELDS} | dict(values),
+        document.version_document(version, queries.sections_of(version))["sections"],
+        version.languages,
+    )
+    trace = QuestionnaireDrafted(tenant=like.jurisdiction.urn, subject=made.urn, after=_questionnaire_values(made))
     audit(trace, actor=actor, at=at)
     return made
 
@@ -139,6 +151,20 @@ def reopen_questionnaire(*, questionnaire: Questionnaire, actor: Actor, at: date
     )
     record(fact, actor=actor, at=at)
     return questionnaire
+
+
+def _save_draft(
+    place: Jurisdiction,
+    values: Mapping[str, Any],
+    sections: Sequence[Mapping[str, Any]],
+    languages: Sequence[Mapping[str, str]],
+) -> Questionnaire:
+    made = Questionnaire(jurisdiction=place, retention_days=RETENTION_DAYS)
+    _fill_questionnaire(made, values)
+    made.save()
+    version = Version.objects.create(questionnaire=made, number=1, languages=_wording.tidy_languages(languages))
+    _laying.create_sections(version, sections)
+    return made
 
 
 def _lock_questionnaire(questionnaire: Questionnaire) -> Questionnaire:

@@ -35,7 +35,7 @@ from tequio.web.forms import posted, read_obstacle, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
-from tequio.web.ways import Link
+from tequio.web.ways import COPIED, Link, link_last_copy
 
 _TRANSLATED = gettext_lazy("This question is translated: see that its translations still say the same.")
 
@@ -50,9 +50,11 @@ PAGES = WorkflowPages(actions.WORKFLOW, newest_version, _find_list)
 
 @login_required
 def create(request: Request) -> HttpResponse:
-    """Open the draft of a questionnaire."""
+    """Open the draft of a questionnaire, or of the copy of another."""
     place = request.jurisdiction
     require(policies.can_manage_questionnaires(request.actor, place))
+    if copied := request.GET.get(COPIED):
+        return _answer_copy(request, questionnaire_to_edit(request, copied))
     form = QuestionnaireForm(posted(request), initial={"audience": "offices"})
     return answer_form(
         request,
@@ -60,8 +62,22 @@ def create(request: Request) -> HttpResponse:
         partial(actions.open_questionnaire, jurisdiction=place),
         title=_("Write a questionnaire"),
         lede=_("It stays a draft until you publish its first version. The questions come next."),
+        shortcut=link_last_copy(queries.find_last_questionnaire(place)),
         button=_("Go on to the questions"),
         back=QUESTIONNAIRES.link(request),
+        then=_return_to_editor,
+    )
+
+
+def _answer_copy(request: Request, like: Questionnaire) -> HttpResponse:
+    return answer_form(
+        request,
+        QuestionnaireForm(posted(request), initial=vars(like)),
+        partial(actions.copy_questionnaire, like=like),
+        title=_("Copy “%(title)s”") % {"title": like},
+        lede=_("Its questions, languages and settings come along; its answers do not. The copy is a draft."),
+        button=_("Go on to the questions"),
+        back=Link(like, like.get_absolute_url()),
         then=_return_to_editor,
     )
 

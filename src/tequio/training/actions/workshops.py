@@ -27,16 +27,19 @@ from tequio.record.actions import audit
 from tequio.tracking.evaluations import actions as occasions
 from tequio.training import events
 from tequio.training.models import Segment, Workshop
-from tequio.training.queries import workshop_of
+from tequio.training.queries import copiers, workshop_of
 from tequio.training.queries.workshops import commitments_served, say_duration, tell_time
-from tequio.training.vocab import COLUMNS, MOST_HOURS, MOST_SEGMENTS, Activity
+from tequio.training.vocab import COLUMNS, MOST_HOURS, MOST_SEGMENTS, SEGMENT, Activity
 
 
 @transaction.atomic
-def draft_workshop(*, jurisdiction: Jurisdiction, values: Mapping[str, Any], actor: Actor, at: datetime) -> Workshop:
+def draft_workshop(
+    *, jurisdiction: Jurisdiction, values: Mapping[str, Any], like: Workshop | None = None, actor: Actor, at: datetime
+) -> Workshop:
     """Write down a workshop, private until it is announced or reported.
 
-    `values` has what a gathering has, `vocab.COLUMNS`, and the commitment that it serves.
+    `values` has what a gathering has, `vocab.COLUMNS`, and the commitment that it serves. Of a workshop that it is
+    `like`, it takes the programme, the public materials and the data cards: nothing of those who came.
     """
     require(can_manage_gatherings(actor, jurisdiction))
     workshop = Workshop()
@@ -44,6 +47,8 @@ def draft_workshop(*, jurisdiction: Jurisdiction, values: Mapping[str, Any], act
     met = gatherings.WORKFLOW.draft(jurisdiction=jurisdiction, values=said, actor=actor, at=at)
     workshop.gathering, workshop.public_id = met, met.public_id
     workshop.save()
+    if like:
+        _copy_contents(workshop, like, actor, at)
     if values.get("commitment"):
         _serve_commitment(met, values["commitment"], actor, at)
     audit(events.WorkshopWritten(tenant=jurisdiction.urn, subject=met.urn), actor=actor, at=at)
@@ -115,6 +120,14 @@ def _fill_workshop(workshop: Workshop, place: Jurisdiction, values: Mapping[str,
         raise Refused("stage", _("Choose one of this government's cycles."))
     hours = {"hours": _write_hours(workshop)} if had_time or workshop.starts else {}
     return {**values, **hours, "kind": Kind.WORKSHOP}
+
+
+def _copy_contents(workshop: Workshop, like: Workshop, actor: Actor, at: datetime) -> None:
+    if like.gathering.jurisdiction_id != workshop.gathering.jurisdiction_id:
+        raise Refused(None, _("Choose one of the options."))
+    Segment.objects.bulk_create(Segment(workshop=workshop, **row) for row in like.segments.values("order", *SEGMENT))
+    _check_length(workshop)
+    copiers.ask(workshop, like, actor, at)
 
 
 def _write_hours(workshop: Workshop) -> str:

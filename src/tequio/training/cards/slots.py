@@ -22,7 +22,7 @@ from tequio.training.cards.models import GalleryPicture
 from tequio.training.cards.vocab import ON_THE_PAGE
 from tequio.training.models import Workshop
 from tequio.training.policies import can_manage_workshop
-from tequio.training.queries import panels, report_sections, tools
+from tequio.training.queries import copiers, panels, report_sections, tools
 from tequio.web.ways import Link
 
 
@@ -30,6 +30,7 @@ def fill() -> None:
     """Speak in the slots below."""
     tools.add(lambda one: [Link(_("Data cards"), one.address("cards")), Link(_("Gallery"), one.address("gallery"))])
     panels.add(show_exercise)
+    copiers.add(_copy_cards)
     report_sections.add(report_gallery)
     citers.add(queries.cite_dataset)
     visibility.add(queries.show_picture_files)
@@ -66,6 +67,13 @@ def repeat_taking_down(type: str, body: dict[str, Any]) -> None:
         actions.erase_picture_again(
             public_id=body["data"]["picture"], actor=SYSTEM, at=datetime.fromisoformat(body["at"])
         )
+
+
+def _copy_cards(workshop: Workshop, like: Workshop, actor: Actor, at: datetime) -> None:
+    for one in queries.cards_of(like):
+        columns = {"grouped": one.grouped.position, "summed": one.summed.position if one.summed else None}
+        values = {"topic": one.topic, "question": one.question, "size": one.size, **columns}
+        actions.save_card(workshop=workshop, version=one.version, values=values, actor=actor, at=at)
 
 
 def _find_workshops(files: Collection[int]) -> dict[int, Workshop]:

@@ -16,7 +16,7 @@ from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.record import queries as record
 from tequio.training import queries as training
-from tequio.training.library import queries
+from tequio.training.library import actions, queries
 from tequio.training.library.lists import MATERIALS
 from tequio.training.models import Workshop
 from tequio.training.policies import can_manage_workshop
@@ -28,6 +28,7 @@ def fill() -> None:
     """Speak in the slots below."""
     training.panels.add(list_materials)
     training.tools.add(lead_to_materials)
+    training.copiers.add(_copy_materials)
     files.visibility.add(queries.keep_visible_files)
     files.judges.add(queries.keep_managed_files)
     files.uses.add(queries.name_file_uses)
@@ -50,3 +51,8 @@ def lead_to_materials(workshop: Workshop) -> list[Link]:
     """Lead whoever manages a workshop to where its materials are chosen."""
     is_cancelled = workshop.gathering.state == State.CANCELLED
     return [] if is_cancelled else [Link(_("Materials"), workshop.address("choose_materials"))]
+
+
+def _copy_materials(workshop: Workshop, like: Workshop, actor: Actor, at: datetime) -> None:
+    if found := list(queries.public_materials().filter(workshops=like)):
+        actions.choose_materials(workshop=workshop, materials=found, actor=actor, at=at)

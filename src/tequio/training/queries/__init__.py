@@ -25,6 +25,8 @@ panels: Slot[[Workshop, Actor, datetime], Panel | None] = Slot("training.panels"
 tools: Slot[[Workshop], Sequence[Link]] = Slot("training.tools")
 # More sections of the report's PDF, each from its heading on. They are public for ever.
 report_sections: Slot[[Workshop], Sequence[Block]] = Slot("training.report_sections")
+# Told of a new workshop and of the one that it is a copy of: each subject brings along what it keeps of that.
+copiers: Slot[[Workshop, Workshop, Actor, datetime], None] = Slot("training.copiers")
 
 
 def all_workshops() -> QuerySet[Workshop]:
@@ -41,6 +43,12 @@ def workshops_of(jurisdiction: Jurisdiction, actor: Actor) -> QuerySet[Workshop]
 def find_workshop(request: Request, public_id: str) -> Workshop:
     """Return the workshop of an address, if its reader may see it; else raise Http404."""
     return get_object_or_404(workshops_of(request.jurisdiction, request.actor), public_id=public_id)
+
+
+def find_last_workshop(place: Jurisdiction) -> Workshop | None:
+    """Return the workshop that a place wrote down last, unless that was cancelled."""
+    found = all_workshops().filter(gathering__jurisdiction=place).exclude(gathering__state=State.CANCELLED)
+    return found.order_by("pk").last()
 
 
 def workshop_of(gathering: Gathering) -> Workshop | None:

@@ -34,10 +34,10 @@ def answer_form(
     """Show a form; once it is filled in well, do its action with what it holds, say that it is done, and go back.
 
     `then` answers otherwise, with what the action returned. What it refuses stands beside its field, with all that was
-    typed. `more` is what else the page has: lede, warnings and links above the form (each a Link), what goes with a
-    thing that is deleted, button (and whether it is_danger); names_people, so that no browser keeps the page;
-    has_side_title, for a public page with nothing to fill in; obstacle, the sentence that says why it cannot be sent
-    whatever is typed, or is_barred, where the warnings say so.
+    typed. `more` is what else the page has: lede, a shortcut, warnings and links above the form (each a Link), what
+    goes with a thing that is deleted, button (and whether it is_danger); names_people, so that no browser keeps the
+    page; has_side_title, for a public page with nothing to fill in; obstacle, the sentence that says why it cannot be
+    sent whatever is typed, or is_barred, where the warnings say so.
     """
     if form.is_valid():
         with form.showing_refusals():
