@@ -67,16 +67,24 @@ def parse_text_position(written: str, font_size: str = "") -> Position:
     return Position(0, height * size, size)
 
 
-def spell_runs(runs: Sequence[Run]) -> list[str]:
-    """Return the text of each run of a paragraph or a cell."""
+def find_shifts(runs: Sequence[Run]) -> list[int]:
+    """Return whether each run of a paragraph or a cell is RAISED, LOWERED, or 0."""
     texts = [text for text, _ in runs]
     if not any(position.shift or position.offset for _, position in runs):
-        return texts
+        return [0] * len(runs)
     lines = groupby(runs, lambda run: run[0] in ("\t", "\n"))
     shifts = [shift for _, line in lines for shift in _find_shifts(list(line))]
     is_uniform = len({shift for text, shift in zip(texts, shifts, strict=True) if text.strip()}) < 2
     if is_uniform and not _MARK.fullmatch("".join(texts)):
-        return texts  # small print: nothing stands higher or lower than the rest
+        return [0] * len(runs)  # small print: nothing stands higher or lower than the rest
+    return shifts
+
+
+def spell_runs(runs: Sequence[Run]) -> list[str]:
+    """Return the text of each run of a paragraph or a cell."""
+    texts, shifts = [text for text, _ in runs], find_shifts(runs)
+    if not any(shifts):
+        return texts
     before = ""
     filled = [at for at, text in enumerate(texts) if text]
     for (shift, _), found in groupby(filled, lambda at: (shifts[at], runs[at][1].group)):

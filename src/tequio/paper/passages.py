@@ -8,13 +8,14 @@ from __future__ import annotations
 import re
 from collections import Counter, defaultdict
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
-from itertools import pairwise
+from dataclasses import dataclass, field, replace
+from itertools import accumulate, pairwise
 
 from tequio.kit.tongue import Tongue, gettext_noop, sentence, spoken
+from tequio.paper import richtext
 from tequio.paper.editable import looks, marks
-from tequio.paper.manuscripts import parts
-from tequio.paper.manuscripts.flow import DELETED, Flow, Track, lay_out
+from tequio.paper.manuscripts import parts, shaping
+from tequio.paper.manuscripts.flow import DELETED, Flow, Track, find_level
 from tequio.paper.manuscripts.reading import read_text
 from tequio.paper.package import Package, Unreadable, attribute, relations
 from tequio.paper.reading import OLD_OFFICE
@@ -39,26 +40,45 @@ _NOTES = {
     "emphasis": gettext_noop("In “%(where)s” the words in bold or italics were taken as plain text."),
     "nested-list": gettext_noop("In “%(where)s” a list inside another was taken as one list."),
     parts.HEADING: gettext_noop("In “%(where)s” a heading among your words was taken as a paragraph."),
+    "cropped-picture": gettext_noop("In “%(where)s” there is a picture that was cropped. It was taken whole."),
     "nothing": gettext_noop("In “%(where)s” all the paragraphs of your text were deleted, so it comes back empty."),
 }
 
 
 @dataclass(frozen=True)
 class Returned:
-    """What came back. A passage that can no longer be told from its neighbours is not among `passages`."""
+    """What came back. A passage that can no longer be told from its neighbours is not among `passages`.
+
+    `pictures` are the unchecked bytes of those that rich passages name, each by a reference that begins with "new-".
+    Whoever keeps the text calls `match_pictures`, keeps those that are left, and then calls `rename_pictures`.
+    """
 
     mark: str
     passages: dict[str, str]
     outside: tuple[str, ...]
     notes: tuple[str, ...]
+    pictures: Mapping[str, bytes] = field(default_factory=dict, repr=False)
+
+    def match_pictures(self, kept: Mapping[str, bytes]) -> Returned:
+        """Return it with their own references for the pictures that went out: `kept` has their bytes by those."""
+        return self.rename_pictures(shaping.match_pictures(self.pictures, kept))
+
+    def rename_pictures(self, references: Mapping[str, str]) -> Returned:
+        """Return it with other references for some of its pictures, which are no longer among `pictures`."""
+        return replace(
+            self,
+            passages={key: shaping.rename_pictures(text, references) for key, text in self.passages.items()},
+            pictures={name: image for name, image in self.pictures.items() if name not in references},
+        )
 
 
-def read_passages(data: bytes, tongue: Tongue | None = None) -> Returned:
+def read_passages(data: bytes, tongue: Tongue | None = None, *, is_rich: bool = False) -> Returned:
     """Read a .docx or an .odt, whatever it is called. Raises Unreadable, and nothing else.
 
-    Its notes are said by `tongue`, or else in the language of the paper.
+    Its notes are said by `tongue`, or else in the language of the paper. If it `is_rich`, its passages are in the
+    notation of `richtext.py`. What stands `outside` is always plain, but compare it only with that of a like reading.
     """
-    package, flow = _open_package(data), _Noting()
+    package, flow = _open_package(data), _Noting(is_rich=is_rich)
     try:
         read_text(package, flow)
     except Unreadable as error:
@@ -73,14 +93,19 @@ def read_passages(data: bytes, tongue: Tongue | None = None) -> Returned:
     tongue = tongue or spoken(language[0] if language else "es")
     inside = {at for place in places.values() for at in place}
     texts = (cell for at, one in enumerate(found) if at not in inside for cell in re.split("[\t\n]", one.text))
+    levels = (0 if at in inside else one.level for at, one in enumerate(found))
+    above = list(accumulate(levels, lambda last, level: level or last, initial=0))
+    passages = {
+        keys[n]: _join_words(found[at.start : at.stop], marks.read_property(told, f"prompt{n}"), above[at.start])
+        for n, at in places.items()
+    }
+    named = (one.reference for text in passages.values() if is_rich for one in richtext.list_pictures(text))
     return Returned(
         mark,
-        {
-            keys[n]: _join_words(found[at.start : at.stop], marks.read_property(told, f"prompt{n}"))
-            for n, at in places.items()
-        },
+        passages,
         tuple(filter(None, map(tidy_passage, texts))),
         tuple(dict.fromkeys(note for place in places.values() for note in _word_notes(found, place, tongue))),
+        {name: flow.pictures[name] for name in named if name in flow.pictures},
     )
 
 
@@ -115,6 +140,7 @@ class _Noting(Flow):
         if not self.depth:
             ours = (name for name in map(str.lower, names) if name in _GENERATED or name.startswith(_OWN))
             self.mark("style", next(ours, ""))
+            self.mark("level", str(find_level(names, outline)))
         return super().choose_style(names, outline)
 
     def end_paragraph(self, style: str, number: str, track: Track) -> None:
@@ -137,20 +163,23 @@ class _Paragraph:
     bookmarks: frozenset[str]
     lost: frozenset[str]
     heading: str  # the nearest above
+    level: int  # of a heading
+    shaped: str | None  # in the notation, if it is rich
 
 
 def _list_paragraphs(flow: Flow) -> Iterator[_Paragraph]:
     heading = ""
-    for laid in lay_out(flow.pieces, DELETED):
-        part, pieces = laid.part, [piece for _, piece in laid.placed]
+    for laid in shaping.list_paragraphs(flow, DELETED):
+        part, pieces = shaping.shape_part(laid), [one for _, one in laid.placed]
         if not (part or pieces):
             continue
         kind, text = (part.style, part.text) if part else (parts.TEXT, "")
         lost = {one.value for one in pieces if one.kind == "lost"}
         lost |= {"comment" for one in pieces if one.kind in ("start", "end")}
-        is_heading = kind in (parts.TITLE, parts.HEADING, parts.SUBHEADING)
+        is_heading = kind in (parts.TITLE, *parts.HEADINGS)
         # Of paragraphs that were joined, the style of the first words holds.
         styles = [one.value for at, one in laid.placed if one.kind == "style" and not at]
+        levels = [int(one.value) for at, one in laid.placed if one.kind == "level" and not at]
         yield _Paragraph(
             parts.ROW if parts.ROW in lost else parts.HEADING if is_heading else kind,
             text,
@@ -158,6 +187,8 @@ def _list_paragraphs(flow: Flow) -> Iterator[_Paragraph]:
             frozenset(one.value for one in pieces if one.kind == "bookmark" and _BOOKMARK.fullmatch(one.value)),
             frozenset(lost),
             heading,
+            levels[-1] if levels and is_heading else 0,
+            shaping.write_line(laid) if flow.is_rich else None,
         )
         heading = text[:_LONGEST_PLACE] if is_heading else heading
 
@@ -205,7 +236,7 @@ class _Places:
 
     def _find_styled(self, own: Sequence[int]) -> range | None:
         """Return the paragraphs of its style, with all that was typed around them, if they still stand together."""
-        if not own or not all(self._is_free(at) for one, other in pairwise(own) for at in range(one + 1, other)):
+        if not own or not all(self._may_part(at) for one, other in pairwise(own) for at in range(one + 1, other)):
             return None
         start, end = own[0], own[-1] + 1
         while start > 0 and self._is_free(start - 1):
@@ -214,19 +245,32 @@ class _Places:
             end += 1
         return range(start, end)
 
+    def _may_part(self, at: int) -> bool:
+        """Say whether a paragraph may stand between two of one passage."""
+        one = self.found[at]
+        is_shaped = one.shaped is not None and one.kind in (parts.HEADING, parts.PICTURE)
+        return self._is_free(at) or (is_shaped and not one.bookmarks and at not in self.taken)
+
     def _is_free(self, at: int) -> bool:
         one = self.found[at]
         is_text = one.kind not in (parts.HEADING, parts.ROW)
         return is_text and one.style in ("", _OWN) and not one.bookmarks and at not in self.taken
 
 
-def _join_words(found: Sequence[_Paragraph], prompt: str) -> str:
-    """Return paragraphs in the notation of a passage, without its prompt if that was left standing."""
+def _join_words(found: Sequence[_Paragraph], prompt: str, above: int) -> str:
+    """Return paragraphs in the notation of a passage, without its prompt if that was left standing.
+
+    Its headings count from the level of ours `above` it.
+    """
     lines, step = [], 0
     for one in found:
-        text = "" if one.text == prompt else one.text  # Writer drops the brackets when it saves for Word
+        text = one.text if one.shaped is None else one.shaped
+        if prompt and one.text in (prompt, f"[{prompt}]", f"<{prompt}>"):  # Writer drops or changes the brackets
+            text = ""
         for opens, closes in ("[]", "<>") if prompt else ():
             text = text.replace(f"{opens}{prompt}{closes}", "")
+        if text.strip() and one.shaped is not None and one.kind == parts.HEADING:
+            text = richtext.write_heading(one.level - above, " ".join(text.split("\n")))
         if text.strip() and one.kind != parts.ROW:
             step = step + 1 if one.kind == parts.STEP else 0
             lines.append({parts.ITEM: POINT, parts.STEP: f"{step}. "}.get(one.kind, "") + text)
@@ -235,6 +279,8 @@ def _join_words(found: Sequence[_Paragraph], prompt: str) -> str:
 
 def _word_notes(found: Sequence[_Paragraph], place: range, tongue: Tongue) -> Iterator[str]:
     lost = {name for at in place for name in (found[at].kind, *found[at].lost)} if place else {"nothing"}
+    if place and found[place.start].shaped is not None:
+        lost.discard(parts.HEADING)
     before = found[max(place.start - 1, 0)]
     where = before.text[:_LONGEST_PLACE] if before.kind == parts.HEADING else before.heading
     return (sentence(says, {"where": where}, tongue) for name, says in _NOTES.items() if name in lost)

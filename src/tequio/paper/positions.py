@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 
 from lxml.etree import _Element as Element
 
-from tequio.kit.superscripts import LEVEL, RAISED, SHIFTS, Position, parse_text_position, spell_runs
+from tequio.kit.superscripts import LEVEL, RAISED, SHIFTS, Position, find_shifts, parse_text_position, spell_runs
 from tequio.paper.docx_styles import Styles, name_style
 from tequio.paper.package import attribute, local_name
 
@@ -19,15 +19,17 @@ _MOST_BASED = 20  # styles, each based on the next
 
 # An element, whether the words are its "text" or its "tail" (neither, for a blank), the words and their position.
 _Piece = tuple[Element, str, str, Position]
+# For a reader that keeps words raised or lowered: which are, by their element and "text" or "tail".
+Shifts = dict[tuple[Element, str], int]
 
 
-def spell_docx(root: Element, styles: Styles) -> Element:
-    """Rewrite a part of a Word file, and return it."""
+def spell_docx(root: Element, styles: Styles, shifts: Shifts | None = None) -> Element:
+    """Rewrite a part of a Word file, and return it. With `shifts` the letters stay, and are noted there."""
     for paragraph in root.iter("{*}p"):
         signs = paragraph.iter("{*}vertAlign", "{*}position", "{*}sup", "{*}sub", "{*}deg")
         named = (attribute(each, "val") or "" for each in paragraph.iter("{*}pStyle", "{*}rStyle"))
         if next(signs, None) is not None or any(map(styles.may_shift, ("", *named))):
-            _rewrite(list(_list_word_pieces(paragraph, styles, name_style(paragraph, "pPr", "pStyle"), LEVEL)))
+            _rewrite(list(_list_word_pieces(paragraph, styles, name_style(paragraph, "pPr", "pStyle"), LEVEL)), shifts)
     return root
 
 
@@ -54,15 +56,19 @@ def _list_word_pieces(parent: Element, styles: Styles, style: str, around: Posit
             yield from _list_word_pieces(each, styles, style, position)
 
 
-def _rewrite(pieces: Sequence[_Piece]) -> None:
+def _rewrite(pieces: Sequence[_Piece], shifts: Shifts | None) -> None:
+    if shifts is not None:
+        found = zip(pieces, find_shifts([one[2:] for one in pieces]), strict=True)
+        shifts.update({(one[0], one[1] or "text"): shift for one, shift in found if shift})
+        return
     for (element, place, text, _), spelled in zip(pieces, spell_runs([one[2:] for one in pieces]), strict=True):
         if place and spelled != text:
             setattr(element, place, spelled)
 
 
-def spell_odt(content: Element, pages: Element | None) -> None:
+def spell_odt(content: Element, pages: Element | None, shifts: Shifts | None = None) -> None:
     """Rewrite an OpenDocument text, and the heads of its pages, whose automatic styles are their own."""
-    TextStyles(pages, content).spell(content)
+    TextStyles(pages, content).spell(content, shifts=shifts)
     if pages is not None:
         TextStyles(pages).spell(pages)
 
@@ -85,13 +91,13 @@ class TextStyles:
         written = (said.get("text-position", "") for _, said in self._styles.values())
         self._may_shift = any(parse_text_position(one) != LEVEL for one in written)
 
-    def spell(self, root: Element, cell_style: str | None = None) -> None:
+    def spell(self, root: Element, cell_style: str | None = None, shifts: Shifts | None = None) -> None:
         """Rewrite the paragraphs of a part, or of a spreadsheet's cell."""
         for paragraph in root.iter("{*}p", "{*}h") if self._may_shift else ():
             said = self._follow("table-cell", cell_style) | self._follow(
                 "paragraph", attribute(paragraph, "style-name")
             )
-            _rewrite(list(self._list_pieces(paragraph, said)))
+            _rewrite(list(self._list_pieces(paragraph, said)), shifts)
 
     def _follow(self, family: str, name: str | None) -> dict[str, str]:
         found: dict[str, str] = {}

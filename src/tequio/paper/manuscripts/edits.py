@@ -31,6 +31,8 @@ def find_stretches(laid: Laid) -> Iterator[Stretch]:
     for at, piece in laid.placed:
         if piece.track.kind not in (INSERTED, DELETED) or (piece.kind, piece.track.kind) == ("break", DELETED):
             continue
+        if piece.kind in ("note", "picture"):
+            continue
         between = laid.words[last.end : at] if last else ""
         if last and last.track.author == piece.track.author and (not between.strip() or between.isalnum()):
             last.pieces.append(between)

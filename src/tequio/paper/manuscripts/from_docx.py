@@ -2,17 +2,32 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator, Mapping
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 
 from lxml.etree import _Element as Element
 
 from tequio.paper import docx
 from tequio.paper.docx_styles import OFF, Styles, find_properties, name_style
 from tequio.paper.manuscripts import parts
-from tequio.paper.manuscripts.flow import DELETED, INSERTED, KEPT, UNSEEN, Flow, Remark, Track, join_words, tell_link
+from tequio.paper.manuscripts.flow import (
+    DELETED,
+    INSERTED,
+    KEPT,
+    PLAIN,
+    UNSEEN,
+    Flow,
+    Look,
+    Remark,
+    Track,
+    is_set_apart,
+    join_words,
+    tell_link,
+)
 from tequio.paper.package import Package, Unreadable, attribute, local_name, main_part, relations
-from tequio.paper.positions import spell_docx
+from tequio.paper.positions import Shifts, spell_docx
+from tequio.paper.text import Style
 
 _TRACKED = {"ins": INSERTED, "moveTo": INSERTED, "del": DELETED, "moveFrom": DELETED}
 _MARKS = {
@@ -23,6 +38,11 @@ _MARKS = {
 }
 _LOST = {**docx.NOT_READ, "footnoteReference": "note", "endnoteReference": "note"}
 _SKIPPED = docx.IGNORED | {"sdtPr", "sdtEndPr", "object", "control"}
+_NOTES = {"footnoteReference": "footnotes", "endnoteReference": "endnotes"}
+_OF_RICH = {*_NOTES, "hyperlink", "fldSimple", "fldChar", "instrText", "delInstrText"}
+# 17.16.5.25: the address, and behind \l a place in it.
+_LINK_FIELD = re.compile(r'\s*HYPERLINK\s+"?([^"\s\\][^"\s]*)"?(?:.*?\\l\s+"([^"]*)")?', re.IGNORECASE)
+_LONGEST_FIELD = 4_000
 
 
 def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Remark]]:
@@ -34,8 +54,10 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
     known = relations(package, part)
     styles = Styles(docx.open_related(package, known, "styles"), docx.open_related(package, known, "numbering"))
     reader = _Reader(flow or Flow(), styles, docx.link_addresses(known))
+    if reader.flow.is_rich:
+        reader.rich = _open_rich(package, known, styles)
     for body in root.iterfind("{*}body"):
-        reader.read_blocks(spell_docx(body, styles), KEPT)
+        reader.read_blocks(spell_docx(body, styles, reader.rich and reader.rich.shifts), KEPT)
     flow = reader.flow
     flow.losses["format-change"] += len(root.findall(".//{*}rPrChange") + root.findall(".//{*}pPrChange"))
     flow.losses["macros-ignored"] += any(name.endswith("vbaProject.bin") for name in package.names)
@@ -50,6 +72,47 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
             threads = docx.open_related(package, known, "commentsExtended")
             remarks = list(_read_comments(package.xml(target), threads, styles, links))
     return flow, remarks
+
+
+@dataclass(frozen=True)
+class _Rich:
+    """What rich text needs of a part: its relations, and the notes that were not called yet, each with those of its."""
+
+    package: Package
+    related: Mapping[str, tuple[str, str, bool]]
+    shifts: Shifts = field(default_factory=dict)
+    notes: dict[tuple[str, str | None], tuple[Element, _Rich, Mapping[str, str]]] = field(default_factory=dict)
+
+
+def _open_rich(package: Package, known: Mapping[str, tuple[str, str, bool]], styles: Styles) -> _Rich:
+    rich, targets = _Rich(package, known), {kind: target for kind, target, outside in known.values() if not outside}
+    for called, kind in _NOTES.items():
+        if package.has(target := targets.get(kind, "")):
+            own = _Rich(package, relations(package, target))
+            links, root = docx.link_addresses(own.related), spell_docx(package.xml(target), styles, own.shifts)
+            rich.notes.update({(called, attribute(one, "id")): (one, own, links) for one in root})
+    return rich
+
+
+def _parse_link_field(code: str) -> str:
+    found = _LINK_FIELD.match(code)
+    return found[1] + (f"#{found[2]}" if found[2] else "") if found else ""
+
+
+def _list_pictures(parent: Element) -> Iterator[Element]:
+    """Yield the pictures of a drawing, but for those in its boxes."""
+    for each in parent:
+        if local_name(each) in ("blip", "imagedata"):
+            yield each
+        elif local_name(each) != "txbxContent":
+            yield from _list_pictures(each)
+
+
+def _is_cropped(picture: Element) -> bool:
+    cut = picture.getnext()
+    edges = cut.attrib.values() if cut is not None and local_name(cut) == "srcRect" else ()
+    older = (value for name, value in picture.attrib.items() if str(name).startswith("crop"))
+    return any(str(edge).strip("0.f")[:1] not in ("", "-") for edge in (*edges, *older))
 
 
 def _read_comments(
@@ -88,6 +151,10 @@ class _Reader:
     style: str = ""
     boxes: list[tuple[Element, Track]] = field(default_factory=list)
     is_stressed: bool = False
+    rich: _Rich | None = None
+    look: Look = PLAIN
+    usual: Style = field(default_factory=Style)  # of the paragraph
+    fields: list[tuple[str, str]] = field(default_factory=list)  # that are open: each code, and the address around it
 
     def read_blocks(self, parent: Element, track: Track) -> None:
         """Read the paragraphs and tables of a part, a cell or a box, whatever wraps them."""
@@ -117,11 +184,15 @@ class _Reader:
         number = self.styles.count_as_word(paragraph, self.style) if has_words else ""
         outline = self.styles.find_outline(paragraph, self.style) if has_words else 0
         style = flow.choose_style(self.styles.list_names(self.style), outline)
+        if self.rich:
+            self.usual = self.styles.find_paragraph_look(paragraph, self.style)
+            if is_set_apart(style, self.styles.list_names(self.style)):
+                self.usual = Style()
         if flow.depth:
             flow.write(number, track)
         self._read_runs(paragraph, track)
         if style == parts.TEXT and not flow.depth:
-            flow.losses["emphasis"] += self.is_stressed
+            flow.losses["emphasis"] += self.is_stressed and not self.rich
             listed = self.styles.find_list(paragraph, self.style)
             flow.losses["nested-list"] += bool(number and listed and listed[1])
         ending = track
@@ -137,10 +208,16 @@ class _Reader:
             name = local_name(each)
             if name in ("t", "delText") or name in docx.SIGNS:
                 words = docx.read_sign(each, is_first=False) if name in docx.SIGNS else each.text or ""
-                self.flow.write(words, track, is_hidden)
+                shift = self.rich.shifts.get((each, "text"), 0) if self.rich else 0
+                self.flow.write(words, track, is_hidden, self.look._replace(shift=shift) if shift else self.look)
+            elif self.rich and name in _OF_RICH:
+                self._read_rich(each, self.rich, track, is_hidden)
             elif name == "r":
                 said = {local_name(one) for one in find_properties(each, "rPr") if attribute(one, "val") not in OFF}
                 self.is_stressed = self.is_stressed or bool(said & {"b", "i"})
+                if self.rich:
+                    own = self.styles.find_run_look(each, self.usual)
+                    self.look = Look(own.is_bold, own.is_italic, address=self.look.address)
                 self._read_runs(each, track, is_hidden or self.styles.is_unseen(each, self.style))
             elif name in ("drawing", "pict"):
                 self._read_drawing(each, Track(UNSEEN) if is_hidden else track)
@@ -158,11 +235,63 @@ class _Reader:
             address = self.links.get(attribute(link, "id") or "", "")
             self.flow.write(tell_link("".join(each.value for each in words), address), words[-1].track)
 
+    def _read_rich(self, element: Element, rich: _Rich, track: Track, is_hidden: bool) -> None:
+        name = local_name(element)
+        if name in _NOTES:
+            self._read_note(element, rich, Track(UNSEEN) if is_hidden else track)
+        elif name in ("hyperlink", "fldSimple"):
+            self._read_named_link(element, track)
+        else:
+            self._follow_field(element)
+            self._read_runs(element, track, is_hidden)  # a box to tick stands in its field's sign
+
+    def _read_named_link(self, link: Element, track: Track) -> None:
+        around, place = self.look, attribute(link, "anchor")
+        if address := self.links.get(attribute(link, "id") or "", ""):
+            address += f"#{place}" if place else ""
+        address = address or _parse_link_field((attribute(link, "instr") or "")[:_LONGEST_FIELD])
+        self.look = around._replace(address=address or around.address)
+        self._read_runs(link, track)
+        self.look = around
+
+    def _follow_field(self, sign: Element) -> None:
+        """Follow a field of several runs: its code stands between "begin" and "separate", its words until "end"."""
+        step = attribute(sign, "fldCharType")
+        if step == "begin":
+            self.fields.append(("", self.look.address))
+        elif self.fields:
+            code, around = self.fields.pop()
+            if step != "end":
+                self.fields.append(((code + (sign.text or ""))[:_LONGEST_FIELD], around))
+            self.look = self.look._replace(address=(step == "separate" and _parse_link_field(code)) or around)
+
+    def _read_note(self, call: Element, rich: _Rich, track: Track) -> None:
+        """Read a footnote or an endnote, once."""
+        found = rich.notes.pop((local_name(call), attribute(call, "id")), None)
+        if found is None or track.kind == UNSEEN:
+            self.flow.losses["note"] += 1
+            return
+        note, own, links = found
+        with self.flow.open_note(track):
+            replace(self, links=links, boxes=[], rich=own, look=PLAIN, fields=[]).read_blocks(note, track)
+
+    def _read_pictures(self, drawing: Element, rich: _Rich, track: Track) -> bool:
+        """Add the pictures that a drawing embeds; say whether it has some, and all could be read."""
+        said = (attribute(one, "descr") or attribute(one, "alt") for one in drawing.iter("{*}docPr", "{*}shape"))
+        described, added = next(filter(None, said), ""), []
+        for picture in _list_pictures(drawing):
+            name = attribute(picture, "embed") or attribute(picture, "id") or ""
+            _kind, target, is_outside = rich.related.get(name, ("", "", True))
+            added.append(not is_outside and self.flow.add_picture(rich.package, target, described, track))
+            self.flow.losses["cropped-picture"] += added[-1] and _is_cropped(picture)
+        return bool(added) and all(added)
+
     def _read_drawing(self, drawing: Element, track: Track) -> None:
         """Put the words of a box below its paragraph; a picture has none."""
         boxes = [(box, track) for box in docx.find_outermost(drawing, "txbxContent")]
         self.boxes += boxes
-        self.flow.losses["text-box" if boxes else "picture-not-read"] += 1
+        is_read = bool(self.rich and self._read_pictures(drawing, self.rich, track))
+        self.flow.losses["text-box" if boxes else "picture-not-read"] += bool(boxes) or not is_read
 
     def _read_table(self, table: Element, track: Track) -> None:
         flow = self.flow

@@ -14,10 +14,24 @@ from lxml.etree import _Element as Element
 from tequio.paper import odt
 from tequio.paper.docx import MOST_COLUMNS
 from tequio.paper.manuscripts import parts
-from tequio.paper.manuscripts.flow import DELETED, INSERTED, KEPT, Flow, Remark, Track, join_words, tell_link
+from tequio.paper.manuscripts.flow import (
+    DELETED,
+    INSERTED,
+    KEPT,
+    PLAIN,
+    Flow,
+    Look,
+    Remark,
+    Track,
+    is_set_apart,
+    join_words,
+    tell_link,
+)
 from tequio.paper.numbering import Counters
+from tequio.paper.odt_styles import Looks
 from tequio.paper.package import Package, Unreadable, attribute, local_name, whole_number
-from tequio.paper.positions import spell_odt
+from tequio.paper.positions import Shifts, spell_odt
+from tequio.paper.text import Style
 
 _TRACKED = {"insertion": INSERTED, "deletion": DELETED}
 _MARKS = {"bookmark": "bookmark", "bookmark-start": "bookmark", "annotation-end": "end"}
@@ -33,7 +47,8 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
     body = root.find("{*}body/{*}text")
     if body is None:
         raise Unreadable("unknown")
-    spell_odt(root, pages)
+    rich = _Rich(package, Looks(pages, root)) if flow and flow.is_rich else None
+    spell_odt(root, pages, rich and rich.shifts)
     styles = {
         f"{attribute(each, 'family')} {attribute(each, 'name')}": each
         for part in (pages, root)
@@ -41,7 +56,7 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
     }
     regions = {attribute(each, "id") or "": each for each in body.iterfind("{*}tracked-changes/{*}changed-region")}
     known = _Known(odt.read_lists(pages, root), odt.read_unseen(pages, root), styles, regions)
-    reader = _Reader(known, flow or Flow())
+    reader = _Reader(known, flow or Flow(), rich=rich)
     reader.read_blocks(body)
     flow = reader.flow
     flow.losses["format-change"] += len(body.findall("{*}tracked-changes/*/{*}format-change"))
@@ -51,6 +66,15 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
         around.read_blocks(each)
         flow.losses["page-head"] |= bool(join_words(around.flow) or around.flow.losses["picture-not-read"])
     return flow, known.remarks
+
+
+@dataclass(frozen=True)
+class _Rich:
+    """What rich text needs of a file."""
+
+    package: Package
+    looks: Looks
+    shifts: Shifts = field(default_factory=dict)
 
 
 @dataclass
@@ -79,6 +103,11 @@ class _Known:
         said = style.iterfind("{*}text-properties") if style is not None else ()
         return any(attribute(one, "font-weight") == "bold" or attribute(one, "font-style") == "italic" for one in said)
 
+    def is_cropped(self, frame: Element) -> bool:
+        """Say whether a frame hides some edge of its picture."""
+        style = self.styles.get(f"graphic {attribute(frame, 'style-name')}")
+        return any(re.search("[1-9]", attribute(one, "clip") or "") for one in (style if style is not None else ()))
+
 
 def _read_track(region: Element | None) -> Track:
     track = KEPT
@@ -98,6 +127,8 @@ class _Reader:
     number: str = ""  # of the item that was begun
     is_after_blank: bool = True
     is_stressed: bool = False
+    rich: _Rich | None = None
+    look: Look = PLAIN
 
     def read_blocks(self, parent: Iterable[Element], listed: str = "", depth: int = 0) -> None:
         """Read the paragraphs and tables of a text, a cell, an item or a box, whatever wraps them."""
@@ -127,6 +158,11 @@ class _Reader:
             self.track = KEPT
         elif name == "annotation":
             self._read_comment(element)
+        elif self.rich and name == "note" and not self.flow.note:
+            with self.flow.open_note(self.track):
+                replace(self, boxes=[], number="", look=PLAIN).read_blocks(element.iterfind("{*}note-body/*"))
+        elif self.rich and name == "frame" and len(element) and local_name(element[0]) == "image":
+            self._read_picture(element, self.rich)
         elif name in _LOST:
             self.flow.losses[_LOST[name]] += 1
             for comment in element.iterfind("{*}note-body/*/{*}annotation"):
@@ -134,6 +170,14 @@ class _Reader:
         else:
             return name not in _SKIPPED
         return False
+
+    def _read_picture(self, frame: Element, rich: _Rich) -> None:
+        """Add the first image of a frame that can be read: all show the same."""
+        described = frame.findtext("{*}desc") or frame.findtext("{*}title") or ""
+        names = ((attribute(one, "href") or "").removeprefix("./") for one in frame.iterfind("{*}image"))
+        is_read = any(self.flow.add_picture(rich.package, name, described, self.track) for name in names)
+        self.flow.losses["picture-not-read"] += not is_read
+        self.flow.losses["cropped-picture"] += is_read and self.known.is_cropped(frame)
 
     def _read_comment(self, comment: Element) -> None:
         reader = _Reader(self.known)
@@ -167,11 +211,16 @@ class _Reader:
         style = flow.choose_style(self.known.list_names(paragraph), outline)
         if flow.depth:
             flow.write(number, self.track)
+        if self.rich and not is_set_apart(style, self.known.list_names(paragraph)):
+            usual = self.rich.looks.find_paragraph(paragraph)
+            self.look = Look(usual.is_bold, usual.is_italic)
+        else:
+            self.look = PLAIN
         self.is_after_blank = True
         self._read_runs(paragraph, self._find_unseen("paragraph", paragraph))
         if is_open:
             return
-        flow.losses["emphasis"] += self.is_stressed and style == parts.TEXT and not flow.depth
+        flow.losses["emphasis"] += self.is_stressed and style == parts.TEXT and not (flow.depth or self.rich)
         flow.end_paragraph(style, number, self.track)
         boxes, self.boxes = self.boxes, []
         self.read_blocks(boxes)
@@ -181,35 +230,46 @@ class _Reader:
 
     def _read_runs(self, parent: Element, unseen: Mapping[str, bool]) -> None:
         is_hidden = any(unseen.values())
-        self._write_words(parent.text, is_hidden)
+        self._write_words(parent.text, is_hidden, self._find_look(parent, "text"))
         for each in parent:
             name = local_name(each)
             if name in odt.SIGNS:
                 times = min(max(whole_number(attribute(each, "c"), 1), 1), odt.MOST_REPEATED)
-                self.flow.write(odt.SIGNS[name] * times, self.track, is_hidden)
+                self.flow.write(odt.SIGNS[name] * times, self.track, is_hidden, self._find_look(each, "text"))
                 self.is_after_blank = False
             elif name == "change":
                 self._read_deletion(each, is_inline=True)
             elif name in ("text-box", "custom-shape"):
-                self.flow.losses["text-box"] += 1
+                self.flow.losses["text-box"] += not self.rich or each.find("{*}p/{*}frame/{*}image") is None
                 self.boxes += [] if is_hidden else [each]
+            elif self.rich and is_hidden and name in ("note", "frame"):
+                self.flow.losses["hidden-words"] += 1
             elif self._note_element(each):
                 self._read_span(each, {**unseen, **self._find_unseen("text", each)})
-            self._write_words(each.tail, is_hidden)
+            self._write_words(each.tail, is_hidden, self._find_look(each, "tail"))
 
     def _read_span(self, span: Element, unseen: dict[str, bool]) -> None:
-        start = len(self.flow.pieces)
+        start, around = len(self.flow.pieces), self.look
+        if self.rich:
+            own = self.rich.looks.find_words(span, Style(is_bold=around.is_bold, is_italic=around.is_italic))
+            address = attribute(span, "href") if local_name(span) == "a" else ""
+            self.look = Look(own.is_bold, own.is_italic, address=address or around.address)
         self.is_stressed = self.is_stressed or self.known.is_stressed(span)
         self._read_runs(span, unseen | {"field": True} if odt.is_hidden_whole(span) else unseen)
-        if local_name(span) == "a":
+        self.look = around
+        if local_name(span) == "a" and not self.rich:
             words = "".join(each.value for each in self.flow.pieces[start:] if each.kind == "words")
             self.flow.write(tell_link(words, attribute(span, "href") or ""), self.track)
 
-    def _write_words(self, text: str | None, is_hidden: bool) -> None:
+    def _find_look(self, element: Element, place: str) -> Look:
+        shift = self.rich.shifts.get((element, place)) if self.rich else 0
+        return self.look._replace(shift=shift) if shift else self.look
+
+    def _write_words(self, text: str | None, is_hidden: bool, look: Look) -> None:
         """Any run of blanks is one, and none at the beginning: more are written as elements."""
         words = _BLANKS.sub(" ", text or "")
         if words := words.removeprefix(" ") if self.is_after_blank else words:
-            self.flow.write(words, self.track, is_hidden)
+            self.flow.write(words, self.track, is_hidden, look)
             self.is_after_blank = words.endswith(" ") and not is_hidden
 
     def _read_deletion(self, mark: Element, *, is_inline: bool) -> None:

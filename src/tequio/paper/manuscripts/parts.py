@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 # What a paragraph is. The cells of a row are joined by tabs, and the first of some rows is their header.
 HEADING, SUBHEADING, TEXT, ITEM, STEP, ROW, EXERCISE = (
@@ -15,7 +15,9 @@ HEADING, SUBHEADING, TEXT, ITEM, STEP, ROW, EXERCISE = (
     "row",
     "exercise",
 )
+MINOR, PICTURE = "minor", "picture"  # a heading of the third level, and a picture: only in rich text
 TITLE = "title"  # only in what is read
+HEADINGS = (HEADING, SUBHEADING, MINOR)
 # The names of our own styles in a file: of an exercise, and of what we say about the text and is no part of it.
 EXERCISE_STYLE, LEGEND_STYLE = "Ejercicio", "Leyenda del documento"
 # Before the anchor in the name of its bookmark. Word hides those that begin so, and takes 40 letters.
@@ -24,11 +26,16 @@ BOOKMARK = "_parrafo_"
 
 @dataclass(frozen=True)
 class Part:
-    """A paragraph; a line break inside it is kept. Its `anchor` has letters and digits only."""
+    """A paragraph; a line break inside it is kept. Its `anchor` has letters and digits only.
+
+    One that is more than plain words is also `shaped`, cell by cell in the notation of `richtext.py`. Its `text` then
+    ends with its footnotes, each between brackets.
+    """
 
     style: str
     text: str
     anchor: str = ""
+    shaped: str = ""
 
 
 @dataclass(frozen=True)
@@ -49,7 +56,10 @@ class Note:
 
 @dataclass(frozen=True)
 class Manuscript:
-    """A text to write. `legend` stands below its title; `label`, like an anchor, comes back with every copy."""
+    """A text to write. `legend` stands below its title; `label`, like an anchor, comes back with every copy.
+
+    `pictures` are the bytes of those that its parts name, by their reference.
+    """
 
     title: str
     language: str
@@ -57,6 +67,7 @@ class Manuscript:
     legend: str = ""
     label: str = ""
     notes: tuple[Note, ...] = ()
+    pictures: Mapping[str, bytes] = field(default_factory=dict, repr=False)
 
 
 @dataclass(frozen=True)
@@ -95,7 +106,7 @@ class Edit:
 class Copy:
     """What a file holds: its text without its tracked changes and with them, and how often what could not be read.
 
-    It names nobody who commented or changed it.
+    It names nobody who commented or changed it. `pictures` are the unchecked bytes of those that its parts name.
     """
 
     before: tuple[Part, ...]
@@ -104,3 +115,4 @@ class Copy:
     edits: tuple[Edit, ...]
     losses: Mapping[str, int]
     label: str = ""
+    pictures: Mapping[str, bytes] = field(default_factory=dict, repr=False)

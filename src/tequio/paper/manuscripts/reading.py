@@ -10,8 +10,9 @@ from tequio.kit.text import fold
 from tequio.paper import reading
 from tequio.paper.manuscripts import from_docx, from_odt, from_pdf
 from tequio.paper.manuscripts.edits import Stretch, cut_paragraphs, find_stretches, widen_to_words
-from tequio.paper.manuscripts.flow import DELETED, INSERTED, LABEL, Flow, Laid, Remark, lay_out
+from tequio.paper.manuscripts.flow import DELETED, INSERTED, LABEL, Flow, Laid, Remark
 from tequio.paper.manuscripts.parts import Comment, Copy, Edit
+from tequio.paper.manuscripts.shaping import list_paragraphs, shape_part
 from tequio.paper.package import Package, Unreadable
 from tequio.paper.pdfs import reader as pdfs
 from tequio.paper.pdfs.stored import read_content
@@ -25,11 +26,14 @@ _MINUTE = re.compile(r"[1-9]\d{3}-\d\d-\d\dT\d\d:\d\d")
 _WORD = re.compile(r"\w+")
 
 
-def read_copy(data: bytes) -> Copy:
-    """Read a .docx or an .odt, whatever it is called. Raises Unreadable, and nothing else: "unknown" for any other."""
+def read_copy(data: bytes, *, is_rich: bool = False) -> Copy:
+    """Read a .docx or an .odt, whatever it is called. Raises Unreadable, and nothing else: "unknown" for any other.
+
+    If it `is_rich`, its parts keep their shape, and it has its pictures.
+    """
     if not data.startswith(b"PK\x03\x04"):
         raise Unreadable("encrypted" if data.startswith(reading.OLD_OFFICE) else "unknown")
-    return _make_copy(*read_text(Package(data)))
+    return _make_copy(*read_text(Package(data), Flow(is_rich=is_rich)))
 
 
 def read_pdf_copy(data: bytes, *, seconds: int = pdfs.SECONDS) -> Copy:
@@ -49,8 +53,8 @@ def read_text(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
 
 
 def _make_copy(flow: Flow, remarks: Sequence[Remark]) -> Copy:
-    laid = list(lay_out(flow.pieces, INSERTED))
-    found = [each.part for each in laid]
+    laid = list_paragraphs(flow, INSERTED)
+    found = [shape_part(each) for each in laid]
     numbers, count = [], 0
     for part in found:
         count += part is not None
@@ -69,11 +73,12 @@ def _make_copy(flow: Flow, remarks: Sequence[Remark]) -> Copy:
     labels = (each.value for each in flow.pieces if each.kind == "bookmark" and each.value.startswith(LABEL))
     return Copy(
         before,
-        tuple(filter(None, (each.part for each in lay_out(flow.pieces, DELETED)))),
+        tuple(filter(None, map(shape_part, list_paragraphs(flow, DELETED)))),
         _place_comments(remarks, _find_ranges(laid, numbers), people),
         tuple(edits),
         dict(sorted((+flow.losses).items())),
         next(labels, "").removeprefix(LABEL),
+        flow.pictures,
     )
 
 
