@@ -6,6 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby
 
+from tequio.kit.superscripts import LOWERED, RAISED
 from tequio.paper.editable import looks
 from tequio.paper.editable.layout import CM, Contents, Grid, Laid, Line, Row, Shown, lay_paper
 from tequio.paper.editable.looks import Look, choose_looks
@@ -13,6 +14,7 @@ from tequio.paper.editable.marks import write_properties
 from tequio.paper.manuscripts.placing import ACCENT, LINE, SHADE, escape_words
 from tequio.paper.manuscripts.to_odt import LIST_STYLES, NAMES, OASIS, pack_text, spell_words
 from tequio.paper.notice import read_notice
+from tequio.paper.richtext import Run, link_runs
 from tequio.paper.typeset import split_language
 from tequio.paper.writing import Paper
 
@@ -23,6 +25,8 @@ _NAMES = (
 _LETTER, _MARGIN = (612, 792), 2 * CM
 # Where Writer calls a style otherwise than Word.
 _CALLED = {looks.NORMAL: "Standard", looks.INDEX: "Contents Heading", "toc 1": "Contents 1", "toc 2": "Contents 2"}
+_CALLED |= {looks.FOOTNOTE: "Footnote"}
+_SHIFTS = {0: "", RAISED: 'style:text-position="super 58%"', LOWERED: 'style:text-position="sub 58%"'}
 _SHADED = f'fo:background-color="#{SHADE}"'
 _CELLS = {
     "plain": "",
@@ -36,6 +40,10 @@ _OTHER_STYLES = (
     f'<style:text-properties fo:color="#{ACCENT}" style:text-underline-style="solid"/></style:style>'
     '<style:style style:name="Strong_20_Emphasis" style:display-name="Strong Emphasis" style:family="text">'
     '<style:text-properties fo:font-weight="bold"/></style:style>'
+    '<style:style style:name="Footnote_20_Symbol" style:display-name="Footnote Symbol" style:family="text">'
+    f"<style:text-properties {_SHIFTS[RAISED]}/></style:style>"
+    '<text:notes-configuration text:note-class="footnote" text:citation-style-name="Footnote_20_Symbol" '
+    'text:default-style-name="Footnote" style:num-format="1" style:num-suffix=" " text:start-numbering-at="document"/>'
     '<style:style style:name="Graphics" style:family="graphic"><style:graphic-properties style:vertical-pos="top" '
     'style:vertical-rel="baseline"/></style:style>'
 )
@@ -71,6 +79,7 @@ class _Body:
     own: dict[str, str] = field(default_factory=dict)
     pictures: dict[str, bytes] = field(default_factory=dict)
     tables: int = 0
+    notes: int = 0
 
     def write_all(self, laid: Sequence[Laid]) -> Iterator[str]:
         for listed, run in groupby(laid, lambda one: (one.steps or -one.is_point) if isinstance(one, Line) else 0):
@@ -102,10 +111,28 @@ class _Body:
                 f'<text:placeholder text:placeholder-type="text">&lt;{escape_words(line.prompt)}&gt;</text:placeholder>'
             )
         bookmarks = "".join(f'<text:bookmark text:name="{name}"/>' for name in line.bookmarks)
-        held += "".join(_write_piece(*piece) if piece else bookmarks for piece in line.cut_pieces())
+        held += "".join(self._write_piece(piece) if piece else bookmarks for piece in line.cut_pieces())
         if level:
             return f'<text:h text:style-name="{style}" text:outline-level="{level}">{held}</text:h>'
         return f'<text:p text:style-name="{style}">{held}</text:p>'
+
+    def _write_piece(self, run: Run) -> str:
+        if run.footnote:
+            self.notes += 1
+            words = "".join(map(self._write_piece, link_runs(run.footnote)))
+            return (
+                f'<text:note text:id="ftn{self.notes}" text:note-class="footnote">'
+                f"<text:note-citation>{self.notes}</text:note-citation>"
+                f'<text:note-body><text:p text:style-name="Footnote">{words}</text:p></text:note-body></text:note>'
+            )
+        words = _spell_text(run.text)
+        if told := 'fo:font-style="italic" ' * run.italic + _SHIFTS[run.shift]:
+            style = self._make_style("text", 'fo:font-weight="bold" ' * run.bold + told)
+            words = f'<text:span text:style-name="{style}">{words}</text:span>'
+        elif run.bold:
+            words = _embolden(words)
+        to = f'xlink:type="simple" xlink:href="{escape_words(run.address)}" text:style-name="Internet_20_link"'
+        return f"<text:a {to}>{words}</text:a>" if run.address else words
 
     def _write_picture(self, shown: Shown) -> str:
         name, alt = f"picture{len(self.pictures)}", escape_words(shown.alt)
@@ -138,12 +165,8 @@ class _Body:
         return f"<table:table-header-rows>{made}</table:table-header-rows>" if row.is_head else made
 
 
-def _write_piece(words: str, address: str, is_strong: bool) -> str:
-    if address:
-        to = f'xlink:type="simple" xlink:href="{escape_words(address)}" text:style-name="Internet_20_link"'
-        return f"<text:a {to}>{_spell_text(words)}</text:a>"
-    spelled = _spell_text(words)
-    return f'<text:span text:style-name="Strong_20_Emphasis">{spelled}</text:span>' if is_strong else spelled
+def _embolden(spelled: str) -> str:
+    return f'<text:span text:style-name="Strong_20_Emphasis">{spelled}</text:span>'
 
 
 def _write_contents(contents: Contents) -> str:
@@ -209,7 +232,7 @@ def _write_style(name: str, look: Look, width: float) -> str:
 
 def _write_page(paper: Paper, width: int, height: int) -> str:
     notice = read_notice()
-    head = [_write_piece(notice, "", is_strong=True)] * bool(notice) + [_spell_text(paper.header)]
+    head = [_embolden(_spell_text(notice))] * bool(notice) + [_spell_text(paper.header)]
     lines = "".join(f'<text:p text:style-name="Header">{one}</text:p>' for one in head)
     pages = '<text:page-number text:select-page="current">1</text:page-number> / <text:page-count>1</text:page-count>'
     foot = " · ".join(filter(None, (_spell_text(paper.footer), pages)))

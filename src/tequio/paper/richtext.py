@@ -12,7 +12,10 @@ What does not pair up is text: 5 * 3, 5*3*2, ~20, 2^3+2^4, [sic], a_b, <b>. List
 
 A line is `parse_picture`, or else `split_heading` and then `parse_line`; back: `write_picture`, `write_heading`,
 `write_runs`. For any runs, `parse_line(write_runs(runs)) == tidy_runs(runs)`. Only what is said to be rich is parsed:
-names and titles go in through `escape_text`, or as a `Run` where they share a line with shaped words.
+names and titles go in through `escape_text` or `write_link`, or as a `Run` where they share a line with shaped words.
+
+In a paper: the blocks of `writing.py` that are `is_rich`; in another template of Typst: `typeset.describe_runs`.
+On a page and in a form: `web/richtext.py`. Pictures are kept by `files/actions/pictures.py`.
 """
 
 from __future__ import annotations
@@ -25,6 +28,7 @@ from urllib.parse import quote
 
 from tequio.kit.link import host_of
 from tequio.kit.superscripts import LOWERED, RAISED, Position, spell_runs
+from tequio.paper.links import split_links
 
 DEEPEST = 3  # heading
 _LONGEST_ADDRESS = 2_000  # as it is followed; Word opens no file with a much longer one
@@ -279,6 +283,20 @@ def list_pictures(text: str) -> list[PictureLine]:
 def escape_text(text: str) -> str:
     """Return plain lines in the notation; a line in which nothing would be read as markup stays as it is."""
     return "\n".join(write_runs([Run(line)]) for line in text.split("\n"))
+
+
+def write_link(name: str, address: str) -> str:
+    """Return a link with a plain name, which may stand beside other links, blanks and stops in a line."""
+    return _join_runs(tidy_runs([Run(name, address=address)]), is_escaped=True)
+
+
+def link_runs(runs: Iterable[Run]) -> Iterator[Run]:
+    """Yield runs as they are shown: an address among the words is a link too, and each is in ASCII."""
+    for run in runs:
+        if run.address or run.footnote:
+            yield replace(run, address=encode_address(run.address))
+        else:
+            yield from (replace(run, text=words, address=address) for words, address in split_links(run.text))
 
 
 def join_words(runs: Iterable[Run]) -> str:

@@ -5,7 +5,7 @@ from __future__ import annotations
 import json
 import unicodedata
 from base64 import b64encode
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import asdict, replace
 from functools import cache
 from io import BytesIO
@@ -24,6 +24,7 @@ from tequio.kit.tongue import gettext_noop, spoken
 from tequio.paper.links import split_links
 from tequio.paper.notice import read_notice
 from tequio.paper.photos import measure_picture, scale_photo
+from tequio.paper.richtext import Run, join_words, link_runs, parse_line, spell_words
 from tequio.paper.writing import (
     Block,
     Figures,
@@ -47,6 +48,7 @@ _WHOLE_PAGE = 3000  # characters, in a column as wide as the page
 _FONTS = Path(font_source_sans_pro.__file__).with_name("files")
 _LONG_PAPER = 200_000  # letters of its data
 _TEMPLATE = Path(__file__).with_name("typst") / "paper.typ"
+_RUNS = _TEMPLATE.with_name("runs.typ")
 
 
 def pdf(paper: Paper) -> bytes:
@@ -84,6 +86,20 @@ def fill_template(template: Path, paper: Mapping[str, Any]) -> bytes:
     return _run_typst(template, _spell_missing(data))
 
 
+def describe_runs(runs: Iterable[Run]) -> list[dict[str, Any]]:
+    """Return runs as data for `shaped(…)`, which every template has: shapes, tagged links and real footnotes."""
+    groups = [(address, list(found)) for address, found in groupby(link_runs(runs), lambda run: run.address)]
+    return [
+        {"address": address, "is_bare": "://" in join_words(found), "runs": list(map(_describe_run, found))}
+        for address, found in groups
+    ]
+
+
+def _describe_run(run: Run) -> dict[str, Any]:
+    shape = {"bold": run.bold, "italic": run.italic, "shift": run.shift}
+    return {"text": run.text, **shape, "note": describe_runs(run.footnote)}
+
+
 def _spell_missing(text: str) -> str:
     """Write by its code each letter that our font lacks, such as an emoji: an accessible PDF takes no empty box."""
     lacking = _find_lacking(text)
@@ -108,7 +124,7 @@ def _is_shapeless(letter: str) -> bool:
 
 def _run_typst(template: Path, data: str) -> bytes:
     compiler = typst.Compiler(
-        input=template.read_bytes(),
+        input=_RUNS.read_bytes() + template.read_bytes(),
         font_paths=_find_fonts(),
         sys_inputs={"paper": data},
     )
@@ -159,7 +175,7 @@ def split_language(tag: str) -> tuple[str, str]:
 
 def _paper_data(paper: Paper) -> dict[str, Any]:
     language, region = split_language(paper.language)
-    blocks = [part for one in paper.shown_blocks for part in (one.blocks if isinstance(one, Passage) else (one,))]
+    blocks = list(_list_blocks(paper))
     return {
         "title": paper.title,
         "language": language,
@@ -180,6 +196,21 @@ def _paper_data(paper: Paper) -> dict[str, Any]:
         "qr": draw_qr(paper.address, "svg").decode() if paper.address else "",
         "blocks": list(_group_photos(blocks)),
     }
+
+
+def _list_blocks(paper: Paper) -> Iterator[Block]:
+    """Yield what is set. No heading skips a level, which PDF/UA forbids; the contents repeat no link or footnote."""
+    above = [(0, 0)]  # of the open headings, the level that each has and the one that it gets
+    for one in paper.shown_blocks:
+        for block in one.blocks if isinstance(one, Passage) else (one,):
+            if not isinstance(block, Heading):
+                yield block
+                continue
+            above = [above[0], *(levels for levels in above[1:] if levels[0] < block.level)]
+            above.append((block.level, min(block.level, above[-1][1] + 1)))
+            heading, runs = replace(block, level=above[-1][1]), parse_line(block.text) if block.is_rich else ()
+            is_spelled = runs and ((paper.has_contents and block.is_listed) or not join_words(runs).strip())
+            yield replace(heading, text=spell_words(runs), is_rich=False) if is_spelled else heading
 
 
 def _contents_data(paper: Paper) -> dict[str, Any]:
@@ -249,24 +280,30 @@ def _wrap_picture(picture: bytes) -> str:
     )
 
 
+def _words_data(text: str, block: Heading | Paragraph | Items | Table) -> str | dict[str, Any]:
+    return {"shaped": describe_runs(parse_line(text))} if block.is_rich and text else text
+
+
 def _block_data(block: Block) -> dict[str, Any]:
     match block:
         case Heading():
-            return {"kind": "heading", "text": block.text, "level": block.level}
+            words = _words_data(block.text, block)
+            return {"kind": "heading", "text": words, "level": block.level, "is_listed": block.is_listed}
         case Paragraph():
-            said = {"text": block.text, "language": block.language}
+            said = {"text": _words_data(block.text, block), "language": block.language}
             return {"kind": "paragraph", **said, "style": block.style, "cited": block.cited_as}
         case Items():
             kind = "steps" if block.is_numbered else "items"
-            return {"kind": kind, "items": list(block.items), "cited": block.cited_as}
+            return {"kind": kind, "items": [_words_data(one, block) for one in block.items], "cited": block.cited_as}
         case Table():
+            rows = block.plain_rows
             return {
                 "kind": "table",
                 "columns": list(block.columns),
-                "rows": _table_rows(block),
+                "rows": [[_words_data(cell, block) for cell in row] for row in block.rows],
                 "widths": list(block.shares),
-                "longest": [_find_long_words(column) for column in zip(block.columns, *block.rows, strict=True)],
-                "tall": [is_tall(row, block.shares) for row in block.rows],
+                "longest": [_find_long_words(column) for column in zip(block.columns, *rows, strict=True)],
+                "tall": [is_tall(row, block.shares) for row in rows],
             }
         case Signatures():
             return {"kind": "signatures", "signers": [list(one) for one in block.signers]}
@@ -291,7 +328,3 @@ def _find_long_words(cells: Sequence[str]) -> list[str]:
 def is_tall(row: Sequence[str], shares: Sequence[float]) -> bool:
     """Say whether a row may need most of a page, so that it has to go on over the next."""
     return any(len(cell) / (share / sum(shares)) > _WHOLE_PAGE for cell, share in zip(row, shares, strict=True))
-
-
-def _table_rows(table: Table) -> list[list[str]]:
-    return [list(row) for row in table.rows]

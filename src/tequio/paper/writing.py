@@ -1,16 +1,18 @@
 """What a paper holds before it is a PDF or a Word file: headings, paragraphs, tables, pictures.
 
 The same blocks make both, so that the two never say different things, and a Word file can be read back block by block.
+The words of a block that `is_rich` are in the notation of `richtext.py`; those of any other are never markup.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from math import ceil
 
 from tequio.kit.text import normalize, visible
 from tequio.paper.package import writable
+from tequio.paper.richtext import PictureLine, join_words, parse_line, parse_picture, split_heading
 
 POINT = "- "
 _MOST_ABREAST, _LONG_VALUE = 4, 10  # figures in a row, and the letters of one that needs more room
@@ -24,6 +26,8 @@ class Heading:
 
     text: str
     level: int = 1
+    is_rich: bool = False
+    is_listed: bool = True  # in the contents
 
 
 @dataclass(frozen=True)
@@ -38,6 +42,7 @@ class Paragraph:
     style: str = "plain"
     cited_as: int = 0  # the number by which others name it; a PDF has it in the margin
     language: str = ""  # of a plain one in a PDF, where it is not the paper's
+    is_rich: bool = False
 
 
 @dataclass(frozen=True)
@@ -47,6 +52,7 @@ class Items:
     items: tuple[str, ...]
     is_numbered: bool = False
     cited_as: int = 0  # of the first, as a paragraph has it
+    is_rich: bool = False
 
 
 @dataclass(frozen=True)
@@ -56,6 +62,14 @@ class Table:
     columns: tuple[str, ...]
     rows: tuple[tuple[str, ...], ...]
     widths: tuple[float, ...] = ()
+    is_rich: bool = False  # its rows; its header is plain
+
+    @property
+    def plain_rows(self) -> tuple[tuple[str, ...], ...]:
+        """The letters that stand in its cells."""
+        if not self.is_rich:
+            return self.rows
+        return tuple(tuple(join_words(parse_line(cell)) for cell in row) for row in self.rows)
 
     @property
     def shares(self) -> tuple[float, ...]:
@@ -111,26 +125,48 @@ class Passage:
     """People's words, which come back by their `key` from a file that was edited (`passages.py`).
 
     Each line is a paragraph. Lines that begin with "- " are points, and those that count "1. ", "2. "… are steps;
-    nothing else is markup. Without words, a PDF shows nothing, and a file to edit shows `prompt` to type over.
+    nothing else is markup unless it `is_rich`. Then its headings stand below the `level` of the heading above it, and
+    `pictures` has the bytes of each reference; where one lacks, `missing` is said. Without words, a PDF shows
+    nothing, and a file to edit shows `prompt` to type over.
     """
 
     key: str
     text: str
     prompt: str = ""
+    is_rich: bool = False
+    level: int = 1
+    pictures: Mapping[str, bytes] = field(default_factory=dict, repr=False, hash=False)
+    missing: str = ""
 
     @property
-    def blocks(self) -> tuple[Paragraph | Items, ...]:
-        """Its paragraphs and lists; a number out of turn stays as it was typed, in a paragraph."""
-        made: list[Paragraph | Items] = []
+    def parts(self) -> tuple[Paragraph | Items | Heading | PictureLine, ...]:
+        """Its lines by what they are; a number out of turn stays as it was typed, in a paragraph."""
+        made: list[Paragraph | Items | Heading | PictureLine] = []
         for line in tidy_passage(self.text).splitlines():
             last = made[-1] if made else None
             if isinstance(last, Items) and line.startswith(sign := _sign_next(last)):
                 made[-1] = replace(last, items=(*last.items, line.removeprefix(sign)))
             elif line.startswith((POINT, "1. ")):
-                made.append(Items((line.partition(" ")[2],), is_numbered=not line.startswith(POINT)))
+                made.append(Items((line.partition(" ")[2],), not line.startswith(POINT), is_rich=self.is_rich))
             else:
-                made.append(Paragraph(line))
+                made.append(self._read_rich(line) if self.is_rich else Paragraph(line))
         return tuple(made)
+
+    def _read_rich(self, line: str) -> Paragraph | Heading | PictureLine:
+        depth, words = split_heading(line)
+        if depth and join_words(parse_line(words)).strip():
+            return Heading(words, self.level + depth, is_rich=True, is_listed=False)
+        return parse_picture(line) or Paragraph(line, is_rich=True)
+
+    @property
+    def blocks(self) -> tuple[Paragraph | Items | Heading | Photo, ...]:
+        """What it shows."""
+        return tuple(self._show_picture(one) if isinstance(one, PictureLine) else one for one in self.parts)
+
+    def _show_picture(self, line: PictureLine) -> Photo | Paragraph:
+        if image := self.pictures.get(line.reference):
+            return Photo(image, line.text or line.credit or line.reference, line.text, line.credit)
+        return Paragraph(self.missing or f"[{line.text}]", "note")
 
 
 def _sign_next(items: Items) -> str:
@@ -210,10 +246,14 @@ class Paper:
 
 
 def _is_hollow(block: Block) -> bool:
-    return block in (Items(()), Items((), is_numbered=True), Table((), ()), Figures(()), Signatures(()))
+    if isinstance(block, Items | Table):
+        return not (block.items if isinstance(block, Items) else block.columns or block.rows)
+    return block in (Figures(()), Signatures(()))
 
 
-def table(columns: Sequence[str], rows: Iterable[Sequence[str]], widths: Sequence[float] = ()) -> Table:
+def table(
+    columns: Sequence[str], rows: Iterable[Sequence[str]], widths: Sequence[float] = (), *, is_rich: bool = False
+) -> Table:
     """Make a table, without the columns that no row fills."""
     cells = [tuple(row) for row in rows]
     kept = [n for n in range(len(columns)) if any(row[n].strip() for row in cells)]
@@ -221,4 +261,5 @@ def table(columns: Sequence[str], rows: Iterable[Sequence[str]], widths: Sequenc
         tuple(columns[n] for n in kept),
         tuple(tuple(row[n] for n in kept) for row in cells),
         tuple(widths[n] for n in kept) if widths else (),
+        is_rich,
     )

@@ -3,12 +3,12 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from itertools import count
 
 from tequio.paper.editable import looks, marks
-from tequio.paper.links import split_links
 from tequio.paper.photos import measure_picture, scale_photo
+from tequio.paper.richtext import Run, join_words, link_runs, parse_line
 from tequio.paper.typeset import draw_qr, fit_arms, fits_title_page, is_tall, name_contents, paint_drawing
 from tequio.paper.writing import (
     Block,
@@ -63,16 +63,17 @@ class Line:
     is_kept: bool = False
     is_right: bool = False
     bookmarks: list[str] = field(default_factory=list)
+    is_rich: bool = False
 
-    def cut_pieces(self) -> Iterator[tuple[str, str, bool] | None]:
-        """Yield its words, each with its address and whether it is strong; and None where the bookmarks stand."""
-        pieces = [(self.strong, "", True)] * bool(self.strong) + [(*one, False) for one in split_links(self.text)]
-        if self.bookmarks and pieces:
-            words, address, is_strong = pieces[0]
-            yield words[:1], address, is_strong
-            pieces[0] = (words[1:], address, is_strong)
+    def cut_pieces(self) -> Iterator[Run | None]:
+        """Yield its runs, and None where the bookmarks stand."""
+        words = parse_line(self.text) if self.is_rich else (Run(self.text),)
+        pieces = [Run(self.strong, bold=True)] * bool(self.strong) + list(link_runs(words))
+        if self.bookmarks and pieces and (first := pieces[0]).text:
+            yield replace(first, text=first.text[:1])
+            pieces[0] = replace(first, text=first.text[1:])
         yield None
-        yield from (piece for piece in pieces if piece[0])
+        yield from (piece for piece in pieces if piece.text or piece.footnote)
 
 
 @dataclass(frozen=True)
@@ -136,7 +137,11 @@ def _lay_opening(paper: Paper, width: float) -> Iterator[Laid]:
         yield Line(looks.NOTE, paper.address)
     headings = enumerate((one for one in paper.shown_blocks if isinstance(one, Heading)), 1)
     depth = paper.contents_depth
-    entries = [(one.level, one.text, f"{marks.HEADING}{n}") for n, one in headings if one.level <= depth]
+    entries = [
+        (one.level, join_words(parse_line(one.text)) if one.is_rich else one.text, f"{marks.HEADING}{n}")
+        for n, one in headings
+        if one.level <= depth and one.is_listed
+    ]
     if not fits_title_page(paper, len(entries)):
         yield Line(looks.NEW_PAGE)
     if entries:
@@ -191,7 +196,7 @@ class _Body:
         match block:
             case Heading():
                 named = [f"{marks.HEADING}{next(self.headings)}"] * self.is_report
-                return [Line(f"heading {min(block.level, looks.DEEPEST)}", block.text, bookmarks=named)]
+                return [replace(line, bookmarks=named) for line in self._lay_words(block)]
             case Paragraph() | Items():
                 return self._lay_words(block)
             case Passage():
@@ -207,14 +212,18 @@ class _Body:
             case Picture() | Photo():
                 return self._lay_picture(block)
 
-    def _lay_words(self, block: Paragraph | Items, style: str = "") -> list[Line]:
+    def _lay_words(self, block: Paragraph | Items | Heading | Photo, style: str = "") -> list[Line]:
+        if isinstance(block, Photo):
+            return self._lay_picture(block)
+        if isinstance(block, Heading):
+            return [Line(f"heading {min(block.level, looks.DEEPEST)}", block.text, is_rich=block.is_rich)]
         if isinstance(block, Paragraph):
             plain = looks.DATA if self.is_report else looks.NORMAL
-            return [Line(style or _STYLE_OF.get(block.style, plain), block.text)]
+            return [Line(style or _STYLE_OF.get(block.style, plain), block.text, is_rich=block.is_rich)]
         steps = next(self.lists) if block.is_numbered else 0
         style = style or (looks.NUMBER if steps else looks.BULLET)
         items = (item if tidy_passage(item) else "–" for item in block.items)  # not all readers count a blank one
-        return [Line(style, item, is_point=not steps, steps=steps) for item in items]
+        return [Line(style, item, is_point=not steps, steps=steps, is_rich=block.is_rich) for item in items]
 
     def _lay_picture(self, block: Picture | Photo) -> list[Line]:
         if isinstance(block, Photo):
@@ -249,8 +258,11 @@ def _fit_picture(data: bytes, alt: str, widest: float, highest: float) -> Shown:
 def _lay_table(table: Table, width: float, look: str) -> Grid:
     rows = [Row([Cell([Line(looks.HEAD, strong=name)], look) for name in table.columns], is_head=True)]
     rows += [
-        Row([Cell([Line(looks.CELL, text)], "ruled") for text in row], may_break=is_tall(row, table.shares))
-        for row in table.rows
+        Row(
+            [Cell([Line(looks.CELL, text, is_rich=table.is_rich)], "ruled") for text in row],
+            may_break=is_tall(letters, table.shares),
+        )
+        for row, letters in zip(table.rows, table.plain_rows, strict=True)
     ]
     return Grid(rows, [width * share for share in _fit_words(table, width)])
 
@@ -258,9 +270,8 @@ def _lay_table(table: Table, width: float, look: str) -> Grid:
 def _fit_words(table: Table, line: float) -> list[float]:
     """Return the share of each column, widened to its longest word at the cost of those that have room."""
     asked = [share / sum(table.shares) for share in table.shares]
-    longest = (
-        max(map(len, " ".join(cells).split()), default=0) for cells in zip(table.columns, *table.rows, strict=True)
-    )
+    columns = zip(table.columns, *table.plain_rows, strict=True)
+    longest = (max(map(len, " ".join(cells).split()), default=0) for cells in columns)
     least = [(min(letters, _LONGEST_WORD) * _LETTER + _PADDING) / line for letters in longest]
     if sum(least) >= 1:
         return [one / sum(least) for one in least]

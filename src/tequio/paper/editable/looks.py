@@ -15,7 +15,7 @@ DEEPEST = 9  # heading
 NORMAL, DATA, LEDE, NOTE, ASIDE = "Normal", "Texto de datos", "Entrada", "Nota", "Aparte"
 VALUE, LABEL, PICTURE, CAPTION, CREDIT = "Cifra", "Nombre de la cifra", "Imagen", "caption", "Fuente de la imagen"
 CELL, HEAD, GAP, NEW_PAGE = "Table Contents", "Table Heading", "Separador", "Nueva hoja"
-BULLET, NUMBER, INDEX = "List Bullet", "List Number", "TOC Heading"
+BULLET, NUMBER, INDEX, FOOTNOTE = "List Bullet", "List Number", "TOC Heading", "footnote text"
 
 
 @dataclass(frozen=True)
@@ -50,6 +50,7 @@ LOOKS = {
     **{f"heading {level}": _shape_heading(_SIZES.get(level, 10), level) for level in range(1, DEEPEST + 1)},
     "header": Look(8.5, after=0, colour=FAINT),
     "footer": Look(8.5, after=0, colour=FAINT),
+    FOOTNOTE: Look(8.5, after=2),
     DATA: Look(after=7, is_single=True),
     OWN_WORDS: Look(after=7),
     LEDE: Look(12, after=7, is_single=True),

@@ -1,6 +1,7 @@
 """The body and the styles of a Word file, written as text: python-docx searches the whole file for each thing it adds.
 
-ECMA-376 part 1: 17.3 (paragraphs), 17.4 (tables), 17.5.2 (placeholders), 17.7 (styles), 17.9 (lists), 17.16 (fields).
+ECMA-376 part 1: 17.3 (paragraphs), 17.4 (tables), 17.5.2 (placeholders), 17.7 (styles), 17.9 (lists),
+17.11 (footnotes), 17.16 (fields).
 """
 
 from __future__ import annotations
@@ -10,10 +11,12 @@ from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import count
 
+from tequio.kit.superscripts import LOWERED, RAISED
 from tequio.paper.editable import looks
 from tequio.paper.editable.layout import Cell, Contents, Grid, Laid, Line, Row, Shown
 from tequio.paper.editable.looks import Look
 from tequio.paper.manuscripts.placing import ACCENT, FAINT, LINE, SHADE, escape_words
+from tequio.paper.richtext import Run, link_runs
 
 _FORMATS = "http://schemas.openxmlformats.org"
 NAMES = (
@@ -36,7 +39,9 @@ _CELLS = {
 LETTERS = {
     "Hyperlink": f'<w:color w:val="{ACCENT}"/><w:u w:val="single"/>',
     "Placeholder Text": f'<w:color w:val="{FAINT}"/>{_SHADED}',
+    "footnote reference": '<w:vertAlign w:val="superscript"/>',
 }
+_SHIFTS = {0: "", RAISED: '<w:vertAlign w:val="superscript"/>', LOWERED: '<w:vertAlign w:val="subscript"/>'}
 _FIELD = '<w:r><w:fldChar w:fldCharType="{}"/></w:r>'
 _FIRST_ID = 10_000  # of bookmarks and pictures: above those of a letterhead
 
@@ -48,7 +53,10 @@ class Body:
     styles: Mapping[str, str]
     points: int
     width: float
+    first_note: int = 1
+    notes: list[str] = field(default_factory=list)
     links: dict[str, str] = field(default_factory=dict)
+    note_links: dict[str, str] = field(default_factory=dict)
     pictures: dict[str, Shown] = field(default_factory=dict)
     last_steps: int = 0
     ids: count[int] = field(default_factory=lambda: count(_FIRST_ID))
@@ -67,18 +75,32 @@ class Body:
         held = self._write_picture(line.picture) if line.picture else ""
         held += self._write_prompt(line.prompt) if line.prompt else ""
         for piece in line.cut_pieces():
-            held += self._write_piece(*piece) if piece else "".join(map(self._write_bookmark, line.bookmarks))
+            held += (
+                self._write_piece(piece, self.links) if piece else "".join(map(self._write_bookmark, line.bookmarks))
+            )
         return self._write_paragraph(line.style, held, told + '<w:jc w:val="right"/>' * line.is_right)
 
     def _write_paragraph(self, style: str, held: str, told: str = "") -> str:
         return f'<w:p><w:pPr><w:pStyle w:val="{self.styles[style]}"/>{told}</w:pPr>{held}</w:p>'
 
-    def _write_piece(self, words: str, address: str, is_strong: bool) -> str:
-        if not address:
-            return _write_run(words, "<w:b/>" * is_strong)
-        name = self.links.setdefault(address, f"link{len(self.links)}")
-        run = _write_run(words, f'<w:rStyle w:val="{self.styles["Hyperlink"]}"/>')
-        return f'<w:hyperlink r:id="{name}">{run}</w:hyperlink>'
+    def _write_piece(self, run: Run, links: dict[str, str]) -> str:
+        if run.footnote:
+            return self._write_note(run.footnote)
+        shape = "<w:b/>" * run.bold + "<w:i/>" * run.italic + _SHIFTS[run.shift]
+        if not run.address:
+            return _write_run(run.text, shape)
+        name = links.setdefault(run.address, f"link{self.first_note}_{len(links)}")  # a letterhead's notes have others
+        words = _write_run(run.text, f'<w:rStyle w:val="{self.styles["Hyperlink"]}"/>{shape}')
+        return f'<w:hyperlink r:id="{name}">{words}</w:hyperlink>'
+
+    def _write_note(self, runs: Iterable[Run]) -> str:
+        """Keep a footnote for their part, and return its call."""
+        number = self.first_note + len(self.notes)
+        raised = f'<w:rPr><w:rStyle w:val="{self.styles["footnote reference"]}"/></w:rPr>'
+        words = "".join(self._write_piece(run, self.note_links) for run in (Run(" "), *link_runs(runs)))
+        held = self._write_paragraph(looks.FOOTNOTE, f"<w:r>{raised}<w:footnoteRef/></w:r>{words}")
+        self.notes.append(f'<w:footnote w:id="{number}">{held}</w:footnote>')
+        return f'<w:r>{raised}<w:footnoteReference w:id="{number}"/></w:r>'
 
     def _write_bookmark(self, name: str) -> str:
         number = next(self.ids)

@@ -12,6 +12,7 @@ from typing import Any
 import docx
 from docx.enum.section import WD_ORIENT
 from docx.opc.constants import CONTENT_TYPE, RELATIONSHIP_TYPE
+from docx.opc.oxml import serialize_part_xml
 from docx.opc.packuri import PackURI
 from docx.opc.part import Part
 from docx.oxml import OxmlElement, parse_xml
@@ -143,7 +144,8 @@ def _add_body(document: Any, paper: Paper) -> None:
     taken = [whole_number(one.get(qn("w:numId")) or one.get(qn("w:abstractNumId"))) for one in lists]
     theirs = {(one.name_val or "").lower(): one.styleId for one in document.styles.element.findall(qn("w:style"))}
     ids = {name: escape_words(theirs.get(name.lower()) or name.title().replace(" ", "")) for name in (*looks, *LETTERS)}
-    body = Body(ids, max(taken, default=0) + 1, width)
+    notes = _read_notes(document.part)
+    body = Body(ids, max(taken, default=0) + 1, width, 1 + max(whole_number(one.get(qn("w:id"))) for one in notes))
     for one in _parse_all(map(body.write_laid, lay_paper(paper, width))):
         document.element.body[-1].addprevious(one)  # the last is its page
     document.styles.element.extend(_parse_all(_write_missing(body, looks, theirs)))
@@ -155,6 +157,37 @@ def _add_body(document: Any, paper: Paper) -> None:
     for name, shown in body.pictures.items():
         part = Part(PackURI(f"/word/media/{name}.{shown.kind}"), f"image/{shown.kind}", shown.data)
         document.part.rels.add_relationship(RELATIONSHIP_TYPE.IMAGE, part, name)
+    if body.notes:
+        notes.extend(_parse_all(body.notes))
+        _keep_notes(document, notes, body.note_links)
+
+
+def _read_notes(part: Any) -> Any:
+    """Return the footnotes of a file; they begin with the two rules that set them off (ECMA-376 part 1, 17.11.1)."""
+    for one in part.rels.values():
+        if one.reltype == RELATIONSHIP_TYPE.FOOTNOTES and len(found := parse_xml(one.target_part.blob)):
+            return found
+    rules = "".join(
+        f'<w:footnote w:type="{kind}" w:id="{number}"><w:p><w:r><w:{kind}/></w:r></w:p></w:footnote>'
+        for number, kind in enumerate(("separator", "continuationSeparator"), -1)
+    )
+    return parse_xml(f"<w:footnotes {NAMES}>{rules}</w:footnotes>")
+
+
+def _keep_notes(document: Any, notes: Any, links: Mapping[str, str]) -> None:
+    """Put the footnotes in the place of a letterhead's, with all that those lead to."""
+    related = document.part.rels
+    part = Part(PackURI("/word/footnotes.xml"), CONTENT_TYPE.WML_FOOTNOTES, serialize_part_xml(notes))
+    for name in [name for name, one in related.items() if one.reltype == RELATIONSHIP_TYPE.FOOTNOTES]:
+        part.rels.update(related.pop(name).target_part.rels)
+    for address, name in links.items():
+        part.rels.add_relationship(RELATIONSHIP_TYPE.HYPERLINK, address, name, is_external=True)
+    document.part.relate_to(part, RELATIONSHIP_TYPE.FOOTNOTES)
+    settings = document.settings.element
+    following = next(settings.iterchildren(*(qn(f"w:{name}") for name in _AFTER_UPDATE[2:])), None)
+    if following is not None and settings.find(qn("w:footnotePr")) is None:
+        rules = "".join(f'<w:footnote w:id="{int(one.get(qn("w:id")))}"/>' for one in notes if one.get(qn("w:type")))
+        following.addprevious(_parse_all([f"<w:footnotePr>{rules}</w:footnotePr>"])[0])
 
 
 def _write_missing(body: Body, looks: Mapping[str, Look], theirs: Mapping[str, str]) -> list[str]:

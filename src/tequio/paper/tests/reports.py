@@ -88,6 +88,21 @@ REPORT = Paper(
         SAID["cierre"],
     ),
 )
+LAW = "https://leyes.example/agua"
+SHAPED = Passage(
+    "agua",
+    "# El servicio\n"
+    f"**Todas** las casas reciben agua *cada* día^[Salvo en sequía: [artículo 5]({LAW}/artículo).], "
+    f"como manda [la ley]({LAW}).\n"
+    "## Las cifras^[Según el censo.]\n"
+    "- Son 20 m^3^ de H~2~O, ***muy*** limpia\n"
+    "- 5 * 3 [sic]: [escríbenos](mailto:agua@datos.example)\n"
+    "### *Pozos*\n"
+    '![Un pozo en la sierra](7QK2 "Foto: Archivo municipal")\n'
+    "Falta uno.",
+    is_rich=True,
+    pictures={"7QK2": take_photo((900, 600))},
+)
 
 
 def open_part(data: bytes, name: str) -> Any:

@@ -38,11 +38,13 @@
 #show heading.where(level: 4): set text(size: 11.5pt) if report
 #set list(indent: 4pt, spacing: 0.85em, marker: text(fill: accent)[•]) if report
 #set enum(indent: 2pt, spacing: 0.85em) if report
+#set footnote.entry(separator: line(length: 25%, stroke: 0.5pt + line-colour), indent: 0pt, gap: 0.6em)
+#show footnote.entry: set text(size: 8.5pt)
 
 // Words are data: they are never read as markup.
 #let plain(value) = { for (n, part) in value.split("\n").enumerate() { if n > 0 { linebreak() }; part } }
 // An address is of no language: where it breaks at a hyphen, Spanish would repeat that on the next line.
-#let words(value) = if value not in paper.linked { plain(value) } else {
+#let words(value) = if type(value) == dictionary { shaped(value.shaped, colour: accent) } else if value not in paper.linked { plain(value) } else {
   for (part, address) in paper.linked.at(value) {
     if address == "" { plain(part) } else { link(address, text(fill: accent, lang: "zxx", region: none, part)) }
   }
@@ -218,7 +220,9 @@
 }
 #for (n, block) in paper.blocks.enumerate() {
   let next = paper.blocks.at(n + 1, default: (kind: ""))
-  if block.kind == "heading" { heading(level: block.level + 1, block.text) }
+  if block.kind == "heading" {
+    heading(level: block.level + 1, outlined: block.is_listed, bookmarked: true, if type(block.text) == str { block.text } else { words(block.text) })
+  }
   else if block.kind == "paragraph" {
     if block.style == "lede" { text(size: 12pt, par(words(block.text))) }
     else if block.style == "note" { text(size: 8.5pt, fill: faint, par(words(block.text))) }
