@@ -3,30 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from itertools import groupby
 
-from tequio.kit.superscripts import LOWERED, RAISED
 from tequio.paper.editable import looks
-from tequio.paper.editable.layout import CM, Contents, Grid, Laid, Line, Row, Shown, lay_paper
+from tequio.paper.editable.layout import CM, Contents, Grid, Laid, Line, Row, lay_paper
 from tequio.paper.editable.looks import Look, choose_looks
 from tequio.paper.editable.marks import write_properties
+from tequio.paper.editable.open_runs import ALL_NAMES, RUN_STYLES, Runs, embolden, spell_text
 from tequio.paper.manuscripts.placing import ACCENT, LINE, SHADE, escape_words
-from tequio.paper.manuscripts.to_odt import LIST_STYLES, NAMES, OASIS, pack_text, spell_words
+from tequio.paper.manuscripts.to_odt import LIST_STYLES, pack_text
 from tequio.paper.notice import read_notice
-from tequio.paper.richtext import Run, link_runs
 from tequio.paper.typeset import split_language
 from tequio.paper.writing import Paper
 
-_NAMES = (
-    f'{NAMES} xmlns:draw="{OASIS}:drawing:1.0" xmlns:svg="{OASIS}:svg-compatible:1.0" xmlns:meta="{OASIS}:meta:1.0" '
-    'xmlns:xlink="http://www.w3.org/1999/xlink"'
-)
 _LETTER, _MARGIN = (612, 792), 2 * CM
 # Where Writer calls a style otherwise than Word.
 _CALLED = {looks.NORMAL: "Standard", looks.INDEX: "Contents Heading", "toc 1": "Contents 1", "toc 2": "Contents 2"}
 _CALLED |= {looks.FOOTNOTE: "Footnote"}
-_SHIFTS = {0: "", RAISED: 'style:text-position="super 58%"', LOWERED: 'style:text-position="sub 58%"'}
 _SHADED = f'fo:background-color="#{SHADE}"'
 _CELLS = {
     "plain": "",
@@ -35,18 +29,6 @@ _CELLS = {
     "head": f'fo:border-bottom="1pt solid #{ACCENT}" {_SHADED}',
     "figure": f'fo:border="4.5pt solid #FFFFFF" {_SHADED}',
 }
-_OTHER_STYLES = (
-    '<style:style style:name="Internet_20_link" style:display-name="Internet link" style:family="text">'
-    f'<style:text-properties fo:color="#{ACCENT}" style:text-underline-style="solid"/></style:style>'
-    '<style:style style:name="Strong_20_Emphasis" style:display-name="Strong Emphasis" style:family="text">'
-    '<style:text-properties fo:font-weight="bold"/></style:style>'
-    '<style:style style:name="Footnote_20_Symbol" style:display-name="Footnote Symbol" style:family="text">'
-    f"<style:text-properties {_SHIFTS[RAISED]}/></style:style>"
-    '<text:notes-configuration text:note-class="footnote" text:citation-style-name="Footnote_20_Symbol" '
-    'text:default-style-name="Footnote" style:num-format="1" style:num-suffix=" " text:start-numbering-at="document"/>'
-    '<style:style style:name="Graphics" style:family="graphic"><style:graphic-properties style:vertical-pos="top" '
-    'style:vertical-rel="baseline"/></style:style>'
-)
 
 
 def write_odt(paper: Paper) -> bytes:
@@ -61,7 +43,7 @@ def write_odt(paper: Paper) -> bytes:
         "styles": f"<office:styles>{_write_styles(paper, width)}</office:styles>{_write_page(paper, *page)}",
         "meta": f"<office:meta>{_write_meta(paper)}</office:meta>",
     }
-    return pack_text(inside, _NAMES, body.pictures)
+    return pack_text(inside, ALL_NAMES, body.pictures)
 
 
 def _name_style(name: str) -> str:
@@ -69,17 +51,10 @@ def _name_style(name: str) -> str:
     return (called[0].upper() + called[1:]).replace(" ", "_20_")
 
 
-def _spell_text(words: str) -> str:
-    return spell_words(words.replace("\r\n", "\n").replace("\r", "\n")).replace("\t", "<text:tab/>")
-
-
 @dataclass
-class _Body:
+class _Body(Runs):
     looks: Mapping[str, Look]
-    own: dict[str, str] = field(default_factory=dict)
-    pictures: dict[str, bytes] = field(default_factory=dict)
     tables: int = 0
-    notes: int = 0
 
     def write_all(self, laid: Sequence[Laid]) -> Iterator[str]:
         for listed, run in groupby(laid, lambda one: (one.steps or -one.is_point) if isinstance(one, Line) else 0):
@@ -95,78 +70,40 @@ class _Body:
             return self._write_line(laid)
         return self._write_grid(laid) if isinstance(laid, Grid) else _write_contents(laid)
 
-    def _make_style(self, family: str, told: str, based: str = "") -> str:
-        """Return the name of an automatic style that says this."""
-        parent = based and f' style:parent-style-name="{based}"'
-        whole = f'style:family="{family}"{parent}><style:{family}-properties {told}/>'
-        return self.own.setdefault(whole, f"A{len(self.own)}")
-
     def _write_line(self, line: Line) -> str:
         style, level = _name_style(line.style), self.looks[line.style].level
         if told := 'fo:keep-with-next="always" ' * line.is_kept + 'fo:text-align="end"' * line.is_right:
-            style = self._make_style("paragraph", told, style)
-        held = self._write_picture(line.picture) if line.picture else ""
+            style = self.make_style("paragraph", told, style)
+        held = self.write_picture(line.picture) if line.picture else ""
         if line.prompt:
             held += (
                 f'<text:placeholder text:placeholder-type="text">&lt;{escape_words(line.prompt)}&gt;</text:placeholder>'
             )
         bookmarks = "".join(f'<text:bookmark text:name="{name}"/>' for name in line.bookmarks)
-        held += "".join(self._write_piece(piece) if piece else bookmarks for piece in line.cut_pieces())
+        held += "".join(self.write_piece(piece) if piece else bookmarks for piece in line.cut_pieces())
         if level:
             return f'<text:h text:style-name="{style}" text:outline-level="{level}">{held}</text:h>'
         return f'<text:p text:style-name="{style}">{held}</text:p>'
 
-    def _write_piece(self, run: Run) -> str:
-        if run.footnote:
-            self.notes += 1
-            words = "".join(map(self._write_piece, link_runs(run.footnote)))
-            return (
-                f'<text:note text:id="ftn{self.notes}" text:note-class="footnote">'
-                f"<text:note-citation>{self.notes}</text:note-citation>"
-                f'<text:note-body><text:p text:style-name="Footnote">{words}</text:p></text:note-body></text:note>'
-            )
-        words = _spell_text(run.text)
-        if told := 'fo:font-style="italic" ' * run.italic + _SHIFTS[run.shift]:
-            style = self._make_style("text", 'fo:font-weight="bold" ' * run.bold + told)
-            words = f'<text:span text:style-name="{style}">{words}</text:span>'
-        elif run.bold:
-            words = _embolden(words)
-        to = f'xlink:type="simple" xlink:href="{escape_words(run.address)}" text:style-name="Internet_20_link"'
-        return f"<text:a {to}>{words}</text:a>" if run.address else words
-
-    def _write_picture(self, shown: Shown) -> str:
-        name, alt = f"picture{len(self.pictures)}", escape_words(shown.alt)
-        self.pictures[path := f"Pictures/{name}.{shown.kind}"] = shown.data
-        return (
-            f'<draw:frame draw:style-name="Graphics" draw:name="{name}" text:anchor-type="as-char" '
-            f'svg:width="{shown.width:.1f}pt" svg:height="{shown.height:.1f}pt">'
-            f'<draw:image xlink:type="simple" xlink:href="{path}" draw:mime-type="image/{shown.kind}"/>'
-            f"<svg:title>{alt}</svg:title><svg:desc>{alt}</svg:desc></draw:frame>"
-        )
-
     def _write_grid(self, grid: Grid) -> str:
         self.tables += 1
         told = f'style:width="{sum(grid.widths):.1f}pt" table:align="center" table:border-model="collapsing"'
-        widths = (self._make_style("table-column", f'style:column-width="{one:.1f}pt"') for one in grid.widths)
+        widths = (self.make_style("table-column", f'style:column-width="{one:.1f}pt"') for one in grid.widths)
         columns = "".join(f'<table:table-column table:style-name="{one}"/>' for one in widths)
         return (
-            f'<table:table table:name="table{self.tables}" table:style-name="{self._make_style("table", told)}">'
+            f'<table:table table:name="table{self.tables}" table:style-name="{self.make_style("table", told)}">'
             f"{columns}{''.join(map(self._write_row, grid.rows))}</table:table>"
         )
 
     def _write_row(self, row: Row) -> str:
         told = f'fo:keep-together="{"auto" if row.may_break else "always"}" style:min-row-height="{row.height:.1f}pt"'
-        made = f'<table:table-row table:style-name="{self._make_style("table-row", told)}">'
+        made = f'<table:table-row table:style-name="{self.make_style("table-row", told)}">'
         for cell in row.cells:
-            style = self._make_style("table-cell", f'fo:padding-left="5pt" fo:padding-right="5pt" {_CELLS[cell.look]}')
+            style = self.make_style("table-cell", f'fo:padding-left="5pt" fo:padding-right="5pt" {_CELLS[cell.look]}')
             lines = "".join(map(self._write_line, cell.lines))
             made += f'<table:table-cell table:style-name="{style}">{lines}</table:table-cell>'
         made += "</table:table-row>"
         return f"<table:table-header-rows>{made}</table:table-header-rows>" if row.is_head else made
-
-
-def _embolden(spelled: str) -> str:
-    return f'<text:span text:style-name="Strong_20_Emphasis">{spelled}</text:span>'
 
 
 def _write_contents(contents: Contents) -> str:
@@ -181,7 +118,7 @@ def _write_contents(contents: Contents) -> str:
     )
     entries = "".join(
         f'<text:p text:style-name="Contents_20_{level}"><text:a xlink:type="simple" xlink:href="#{to}" '
-        f'text:style-name="Index_20_Link" text:visited-style-name="Index_20_Link">{_spell_text(text)}<text:tab/>'
+        f'text:style-name="Index_20_Link" text:visited-style-name="Index_20_Link">{spell_text(text)}<text:tab/>'
         f'<text:bookmark-ref text:reference-format="page" text:ref-name="{to}"/></text:a></text:p>'
         for level, text, to in contents.entries
     )
@@ -201,7 +138,7 @@ def _write_styles(paper: Paper, width: float) -> str:
         f'<style:text-properties fo:language="{language}" fo:country="{region or "none"}"/></style:default-style>'
         + "".join(_write_style(name, look, width) for name, look in choose_looks(paper).items())
         + '<style:style style:name="Index_20_Link" style:display-name="Index Link" style:family="text"/>'
-        + _OTHER_STYLES
+        + RUN_STYLES
         + LIST_STYLES
     )
 
@@ -232,10 +169,10 @@ def _write_style(name: str, look: Look, width: float) -> str:
 
 def _write_page(paper: Paper, width: int, height: int) -> str:
     notice = read_notice()
-    head = [_embolden(_spell_text(notice))] * bool(notice) + [_spell_text(paper.header)]
+    head = [embolden(spell_text(notice))] * bool(notice) + [spell_text(paper.header)]
     lines = "".join(f'<text:p text:style-name="Header">{one}</text:p>' for one in head)
     pages = '<text:page-number text:select-page="current">1</text:page-number> / <text:page-count>1</text:page-count>'
-    foot = " · ".join(filter(None, (_spell_text(paper.footer), pages)))
+    foot = " · ".join(filter(None, (spell_text(paper.footer), pages)))
     return (
         '<office:automatic-styles><style:page-layout style:name="Carta"><style:page-layout-properties '
         f'fo:page-width="{width}pt" fo:page-height="{height}pt" fo:margin-top="36pt" fo:margin-bottom="36pt" '

@@ -127,7 +127,7 @@ def _lay_opening(paper: Paper, width: float) -> Iterator[Laid]:
     if paper.letterhead:
         yield _lay_letterhead(paper.letterhead, paper.address, width)
     if paper.cover and paper.has_contents:
-        yield from _lay_photo(paper.cover, width, (6 if paper.is_landscape else 10) * CM)
+        yield from lay_photo(paper.cover, width, (6 if paper.is_landscape else 10) * CM)
     yield Line("Title", paper.title)
     if paper.subtitle:
         yield Line("Subtitle", paper.subtitle)
@@ -227,14 +227,15 @@ class _Body:
 
     def _lay_picture(self, block: Picture | Photo) -> list[Line]:
         if isinstance(block, Photo):
-            return _lay_photo(block, 13 * CM, 8.5 * CM)
+            return lay_photo(block)
         if not self.is_report:
             return [Line(looks.NORMAL, block.alt)]
         shown = _fit_picture(paint_drawing(block.svg, _DRAWN), block.alt, self.width, self.highest)
         return [Line(looks.PICTURE, picture=shown)]
 
 
-def _lay_photo(photo: Photo, widest: float, highest: float) -> list[Line]:
+def lay_photo(photo: Photo, widest: float = 13 * CM, highest: float = 8.5 * CM) -> list[Line]:
+    """Return a picture, and below it its caption and its credit."""
     said = [Line(looks.CAPTION, photo.caption, is_kept=True)] if photo.caption else []
     shown = _fit_picture(scale_photo(photo), photo.described, widest, highest)
     return [Line(looks.PICTURE, picture=shown, is_kept=True), *said, Line(looks.CREDIT, photo.credit)]

@@ -42,6 +42,11 @@ LETTERS = {
     "footnote reference": '<w:vertAlign w:val="superscript"/>',
 }
 _SHIFTS = {0: "", RAISED: '<w:vertAlign w:val="superscript"/>', LOWERED: '<w:vertAlign w:val="subscript"/>'}
+# Footnotes begin with the two rules that set them off (17.11.1).
+NOTE_RULES = "".join(
+    f'<w:footnote w:type="{kind}" w:id="{number}"><w:p><w:r><w:{kind}/></w:r></w:p></w:footnote>'
+    for number, kind in enumerate(("separator", "continuationSeparator"), -1)
+)
 _FIELD = '<w:r><w:fldChar w:fldCharType="{}"/></w:r>'
 _FIRST_ID = 10_000  # of bookmarks and pictures: above those of a letterhead
 
@@ -72,18 +77,17 @@ class Body:
         if line.is_point or line.steps:
             self.last_steps = max(self.last_steps, line.steps)
             told += _join_list(self.points + 1 + line.steps if line.steps else self.points)
-        held = self._write_picture(line.picture) if line.picture else ""
+        held = self.write_picture(line.picture) if line.picture else ""
         held += self._write_prompt(line.prompt) if line.prompt else ""
         for piece in line.cut_pieces():
-            held += (
-                self._write_piece(piece, self.links) if piece else "".join(map(self._write_bookmark, line.bookmarks))
-            )
+            held += self.write_piece(piece, self.links) if piece else "".join(map(self._write_bookmark, line.bookmarks))
         return self._write_paragraph(line.style, held, told + '<w:jc w:val="right"/>' * line.is_right)
 
     def _write_paragraph(self, style: str, held: str, told: str = "") -> str:
         return f'<w:p><w:pPr><w:pStyle w:val="{self.styles[style]}"/>{told}</w:pPr>{held}</w:p>'
 
-    def _write_piece(self, run: Run, links: dict[str, str]) -> str:
+    def write_piece(self, run: Run, links: dict[str, str]) -> str:
+        """Return some words or the call of a footnote; `links` are those of the part in which they stand."""
         if run.footnote:
             return self._write_note(run.footnote)
         shape = "<w:b/>" * run.bold + "<w:i/>" * run.italic + _SHIFTS[run.shift]
@@ -97,7 +101,7 @@ class Body:
         """Keep a footnote for their part, and return its call."""
         number = self.first_note + len(self.notes)
         raised = f'<w:rPr><w:rStyle w:val="{self.styles["footnote reference"]}"/></w:rPr>'
-        words = "".join(self._write_piece(run, self.note_links) for run in (Run(" "), *link_runs(runs)))
+        words = "".join(self.write_piece(run, self.note_links) for run in (Run(" "), *link_runs(runs)))
         held = self._write_paragraph(looks.FOOTNOTE, f"<w:r>{raised}<w:footnoteRef/></w:r>{words}")
         self.notes.append(f'<w:footnote w:id="{number}">{held}</w:footnote>')
         return f'<w:r>{raised}<w:footnoteReference w:id="{number}"/></w:r>'
@@ -112,7 +116,8 @@ class Body:
         told = f'<w:id w:val="{next(self.ids)}"/><w:temporary/><w:showingPlcHdr/>'
         return f"<w:sdt><w:sdtPr>{told}</w:sdtPr><w:sdtContent>{run}</w:sdtContent></w:sdt>"
 
-    def _write_picture(self, shown: Shown) -> str:
+    def write_picture(self, shown: Shown) -> str:
+        """Return a picture that stands in its line."""
         name = f"picture{len(self.pictures)}"
         self.pictures[name] = shown
         size = f'cx="{round(shown.width * _EMU)}" cy="{round(shown.height * _EMU)}"'

@@ -25,7 +25,7 @@ from jinja2.sandbox import SandboxedEnvironment
 from tequio.paper.editable.layout import lay_paper
 from tequio.paper.editable.looks import Look, choose_looks
 from tequio.paper.editable.marks import write_properties
-from tequio.paper.editable.word_body import LETTERS, NAMES, Body
+from tequio.paper.editable.word_body import LETTERS, NAMES, NOTE_RULES, Body
 from tequio.paper.manuscripts.placing import DECLARATION, escape_words, write_zip
 from tequio.paper.notice import read_notice
 from tequio.paper.package import whole_number, writable
@@ -167,11 +167,7 @@ def _read_notes(part: Any) -> Any:
     for one in part.rels.values():
         if one.reltype == RELATIONSHIP_TYPE.FOOTNOTES and len(found := parse_xml(one.target_part.blob)):
             return found
-    rules = "".join(
-        f'<w:footnote w:type="{kind}" w:id="{number}"><w:p><w:r><w:{kind}/></w:r></w:p></w:footnote>'
-        for number, kind in enumerate(("separator", "continuationSeparator"), -1)
-    )
-    return parse_xml(f"<w:footnotes {NAMES}>{rules}</w:footnotes>")
+    return parse_xml(f"<w:footnotes {NAMES}>{NOTE_RULES}</w:footnotes>")
 
 
 def _keep_notes(document: Any, notes: Any, links: Mapping[str, str]) -> None:

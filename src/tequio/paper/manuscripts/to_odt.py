@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 
+from tequio.paper.editable import looks
+from tequio.paper.editable.layout import lay_photo
+from tequio.paper.editable.open_runs import ALL_NAMES, OASIS, RUN_STYLES, Runs, spell_words
+from tequio.paper.editable.open_runs import NAMES as NAMES
 from tequio.paper.manuscripts import parts
 from tequio.paper.manuscripts.parts import Manuscript
 from tequio.paper.manuscripts.placing import (
@@ -21,24 +24,21 @@ from tequio.paper.manuscripts.placing import (
     write_zip,
 )
 from tequio.paper.notice import read_notice
+from tequio.paper.richtext import Run
 
 MEDIA_TYPE = "application/vnd.oasis.opendocument.text"
-OASIS = "urn:oasis:names:tc:opendocument:xmlns"
-NAMES = (
-    " ".join(f'xmlns:{name}="{OASIS}:{name}:1.0"' for name in ("office", "text", "table", "style"))
-    + f' xmlns:fo="{OASIS}:xsl-fo-compatible:1.0" xmlns:dc="http://purl.org/dc/elements/1.1/"'
-    ' xmlns:loext="urn:org:documentfoundation:names:experimental:office:xmlns:loext:1.0" office:version="1.3"'
-)
 _LEGEND = parts.LEGEND_STYLE.replace(" ", "_20_")
+_CREDIT = looks.CREDIT.replace(" ", "_20_")
 _STYLE_OF = {
     parts.TITLE: "Title",
     parts.HEADING: "Heading_20_1",
     parts.SUBHEADING: "Heading_20_2",
+    parts.MINOR: "Heading_20_3",
     parts.ITEM: "List_20_Bullet",
     parts.STEP: "List_20_Number",
     parts.EXERCISE: parts.EXERCISE_STYLE,
 }
-_LEVELS = {"Heading_20_1": 1, "Heading_20_2": 2}
+_LEVELS = {"Heading_20_1": 1, "Heading_20_2": 2, "Heading_20_3": 3}
 _LISTS = {parts.ITEM: "Puntos", parts.STEP: "Pasos"}
 _TITLES = 'fo:font-family="Cambria" fo:font-weight="bold" fo:color="#{}" fo:font-size="{}pt"'
 _ABOVE = 'fo:keep-with-next="always" fo:margin-top="{}pt" fo:margin-bottom="5pt"'
@@ -51,6 +51,11 @@ _STYLES = (
     ("Title", _ABOVE.format(0), _TITLES.format(INK, 22)),
     ("Heading_20_1", _ABOVE.format(18), _TITLES.format(ACCENT, 15)),
     ("Heading_20_2", _ABOVE.format(12), _TITLES.format(INK, 12.5)),
+    ("Heading_20_3", _ABOVE.format(10), _TITLES.format(INK, 11)),
+    ("Footnote", 'fo:margin-bottom="2pt"', 'fo:font-size="9pt"'),
+    (looks.PICTURE, f'fo:text-align="center" {_ABOVE.format(8)}', ""),
+    ("Caption", 'fo:text-align="center" fo:margin-bottom="4pt"', 'fo:font-size="9pt"'),
+    (_CREDIT, 'fo:text-align="center"', f'fo:color="#{FAINT}" fo:font-size="9pt"'),
     ("List_20_Bullet", 'fo:margin-bottom="3pt"', ""),
     ("List_20_Number", 'fo:margin-bottom="3pt"', ""),
     (parts.EXERCISE_STYLE, _BOXED, ""),
@@ -78,20 +83,21 @@ _PAGE = (
     '<style:page-layout style:name="Carta"><style:page-layout-properties fo:page-width="8.5in" fo:page-height="11in" '
     'fo:margin-top="0.7in" fo:margin-bottom="0.7in" fo:margin-left="1in" fo:margin-right="1in"/></style:page-layout>'
 )
-# Readers take several blanks for one, and may drop one beside a mark.
-_LOST_BLANKS = re.compile(r"(?:^|(?<=[ \n])) +| +$")
 
 
 def write_open_copy(manuscript: Manuscript) -> bytes:
     """Return the bytes of an .odt; the same manuscript makes the same bytes."""
     told = f"<dc:title>{escape_words(manuscript.title)}</dc:title><dc:language>{manuscript.language}</dc:language>"
+    runs = Runs()
+    blocks = "".join(_write_blocks(manuscript, runs))
+    own = "".join(f'<style:style style:name="{name}" {said}</style:style>' for said, name in runs.own.items())
     inside = {
-        "content": f"<office:automatic-styles>{_TABLE_STYLES}</office:automatic-styles>"
-        f"<office:body><office:text>{''.join(_write_blocks(manuscript))}</office:text></office:body>",
+        "content": f"<office:automatic-styles>{_TABLE_STYLES}{own}</office:automatic-styles>"
+        f"<office:body><office:text>{blocks}</office:text></office:body>",
         "styles": _write_styles(manuscript),
         "meta": f"<office:meta>{told}</office:meta>",
     }
-    return pack_text(inside, NAMES)
+    return pack_text(inside, ALL_NAMES, runs.pictures)
 
 
 def pack_text(inside: Mapping[str, str], names: str, pictures: Mapping[str, bytes] | None = None) -> bytes:
@@ -117,36 +123,40 @@ def pack_text(inside: Mapping[str, str], names: str, pictures: Mapping[str, byte
     )
 
 
-def _write_blocks(manuscript: Manuscript) -> Iterator[str]:
+def _write_blocks(manuscript: Manuscript, runs: Runs) -> Iterator[str]:
     for style, run in group_parts(manuscript, number_notes(manuscript)):
         if style == parts.ROW:
-            yield _write_table(run)
+            yield _write_table(run, runs)
             continue
-        lines = (
-            _write_line(
-                _STYLE_OF.get(style, "Standard"),
-                [each for cell in one.cells for each in (" ", *cell)][1:],
-                one.bookmark,
-            )
-            for one in run
-        )
+        lines = (_write_part(one, runs) for one in run)
         if style in _LISTS:
             items = "".join(f"<text:list-item>{line}</text:list-item>" for line in lines)
             yield f'<text:list text:style-name="{_LISTS[style]}">{items}</text:list>'
         else:
             yield from lines
         if style == parts.TITLE and manuscript.legend:
-            yield _write_line(_LEGEND, [manuscript.legend])
+            yield _write_line(_LEGEND, spell_words(manuscript.legend))
 
 
-def _write_table(rows: Sequence[Placed]) -> str:
+def _write_part(one: Placed, runs: Runs) -> str:
+    words = _write_pieces(one.pieces, runs)
+    if one.photo and (shown := lay_photo(one.photo)[0].picture):
+        credit = one.photo.credit and _write_line(_CREDIT, spell_words(one.photo.credit))
+        return (
+            _write_line(looks.PICTURE, runs.write_picture(shown), one.bookmark) + _write_line("Caption", words) + credit
+        )
+    return _write_line(_STYLE_OF.get(one.style, "Standard"), words, one.bookmark)
+
+
+def _write_table(rows: Sequence[Placed], runs: Runs) -> str:
     """Write rows; the last cell of a short one takes the columns that are left."""
     columns, made = max(len(row.cells) for row in rows), []
     for n, row in enumerate(rows):
         cells = []
         for at, cell in enumerate(row.cells):
             span = columns - at if at == len(row.cells) - 1 else 1
-            line = _write_line("Table_20_Contents" if n else "Table_20_Heading", cell, "" if at else row.bookmark)
+            style = "Table_20_Contents" if n else "Table_20_Heading"
+            line = _write_line(style, _write_pieces(cell, runs), "" if at else row.bookmark)
             cells.append(
                 f'<table:table-cell table:style-name="Celda" table:number-columns-spanned="{span}">{line}'
                 "</table:table-cell>" + "<table:covered-table-cell/>" * (span - 1)
@@ -158,19 +168,17 @@ def _write_table(rows: Sequence[Placed]) -> str:
     return f'<table:table table:style-name="Tabla">{grid}{"".join(made)}</table:table>'
 
 
-def _write_line(style: str, pieces: Sequence[str | Edge], bookmark: str = "") -> str:
-    held = "".join(spell_words(piece) if isinstance(piece, str) else _write_annotation(piece) for piece in pieces)
+def _write_pieces(pieces: Sequence[str | Run | Edge], runs: Runs) -> str:
+    found = (Run(one) if isinstance(one, str) else one for one in pieces)
+    return "".join(runs.write_piece(one) if isinstance(one, Run) else _write_annotation(one) for one in found)
+
+
+def _write_line(style: str, held: str, bookmark: str = "") -> str:
     if name := escape_words(bookmark):
         held = f'<text:bookmark-start text:name="{name}"/>{held}<text:bookmark-end text:name="{name}"/>'
     if style in _LEVELS:
         return f'<text:h text:style-name="{style}" text:outline-level="{_LEVELS[style]}">{held}</text:h>'
     return f'<text:p text:style-name="{style}">{held}</text:p>'
-
-
-def spell_words(words: str) -> str:
-    """Return words with their blanks and line breaks."""
-    spelled = _LOST_BLANKS.sub(lambda found: f'<text:s text:c="{len(found[0])}"/>', escape_words(words))
-    return spelled.replace("\n", "<text:line-break/>")
 
 
 def _write_annotation(edge: Edge) -> str:
@@ -205,10 +213,10 @@ def _write_styles(manuscript: Manuscript) -> str:
         )
     foot = f"{escape_words(manuscript.title)} · <text:page-number>1</text:page-number>"
     return (
-        f"<office:styles>{''.join(styles)}{LIST_STYLES}</office:styles>"
+        f"<office:styles>{''.join(styles)}{LIST_STYLES}{RUN_STYLES}</office:styles>"
         f"<office:automatic-styles>{_PAGE}</office:automatic-styles>"
         '<office:master-styles><style:master-page style:name="Standard" style:page-layout-name="Carta">'
-        f"<style:header>{_write_line(_LEGEND, [read_notice()])}</style:header>"
+        f"<style:header>{_write_line(_LEGEND, spell_words(read_notice()))}</style:header>"
         f'<style:footer><text:p text:style-name="{_LEGEND}">{foot}</text:p></style:footer>'
         "</style:master-page></office:master-styles>"
     )

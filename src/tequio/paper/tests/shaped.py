@@ -6,9 +6,10 @@ from io import BytesIO
 
 from PIL import Image
 
+from tequio.paper.manuscripts.parts import Manuscript, Note, Part
 from tequio.paper.manuscripts.placing import write_zip
 from tequio.paper.manuscripts.to_odt import MEDIA_TYPE, NAMES
-from tequio.paper.tests.copies import run
+from tequio.paper.tests.copies import WHEN, run
 
 LAW = "https://example.org/ley"
 _RELATIONS = "http://schemas.openxmlformats.org/officeDocument/2006/relationships"
@@ -30,6 +31,24 @@ def paint(colour: str) -> bytes:
 
 
 PLAN = paint("teal")
+SHAPED = Manuscript(
+    "Lineamientos",
+    "es-MX",
+    (
+        Part("minor", "Plazos", "A0"),
+        Part(
+            "text",
+            "Artículo 1. Obliga a todas y a 10³ más. [Salvo por la ley.]",
+            "A1",
+            f"**Artículo 1.** Obliga a *todas*^[Salvo por [la ley]({LAW}).] y a 10^3^ [más]({LAW}).",
+        ),
+        Part("row", "Etapa\tDías [Hábiles.]", "A2", "Etapa\tDías^[Hábiles.]"),
+        Part("picture", "Ruta de la consulta", "A3", '![Ruta de la consulta](plano "Obras")'),
+        Part("text", "Fuente: 5 * 3 *así*", "A4"),
+    ),
+    notes=(Note("Alguien", WHEN, "¿Todas?", "A1", "1. Obliga a todas y"), Note("Alguien", WHEN, "Bien.", "A3", "Ruta")),
+    pictures={"plano": PLAN},
+)
 
 
 def styled(words: str, properties: str) -> str:

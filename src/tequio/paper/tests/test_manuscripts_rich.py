@@ -2,24 +2,45 @@
 
 from __future__ import annotations
 
+from collections.abc import Callable
+from dataclasses import replace
 from io import BytesIO
 
 import docx
 import pytest
 from docx.shared import Cm
+from hypothesis import given
+from hypothesis import strategies as st
 from PIL import Image
 
 from tequio.paper.manuscripts.flow import MOST_PICTURES, name_picture
-from tequio.paper.manuscripts.parts import Copy
+from tequio.paper.manuscripts.parts import Copy, Manuscript, Note, Part
 from tequio.paper.manuscripts.reading import read_copy
+from tequio.paper.manuscripts.shaping import match_pictures, rename_pictures, spell_cell, trim_runs
+from tequio.paper.manuscripts.to_docx import write_word_copy
+from tequio.paper.manuscripts.to_odt import write_open_copy
+from tequio.paper.opendocument import write_odt
 from tequio.paper.package import Unreadable
 from tequio.paper.passages import read_passages
-from tequio.paper.tests.copies import run, tracked
-from tequio.paper.tests.shaped import LAW, PLAN, bold, call, draw, field, make_odt, make_word, styled
+from tequio.paper.richtext import Run, write_runs
+from tequio.paper.tests.copies import WHEN, run, tracked
+from tequio.paper.tests.shaped import LAW, PLAN, SHAPED, bold, call, draw, field, make_odt, make_word, styled
 from tequio.paper.word import write_docx
 from tequio.paper.writing import Heading, Paper, Paragraph, Passage
+from tests.chance import tries
 
 NAME = name_picture(PLAN)
+both = pytest.mark.parametrize("write", [write_word_copy, write_open_copy])
+_RUNS = st.builds(
+    Run,
+    st.text("ab ñ<&*^[]1", min_size=1, max_size=5),
+    st.booleans(),
+    st.booleans(),
+    st.sampled_from([0, 0, 1, -1]),
+    st.sampled_from(["", "", LAW, f"{LAW}?a=1&b=(2)"]),
+)
+_NOTES = st.lists(_RUNS, max_size=3).map(lambda runs: Run(footnote=trim_runs([Run("Nota"), *runs])))
+CELLS = st.lists(_RUNS | _NOTES, max_size=5).map(lambda runs: trim_runs([Run("Va"), *runs, Run("fin", italic=True)]))
 
 
 def read(data: bytes) -> Copy:
@@ -151,3 +172,41 @@ def test_a_passage_comes_back_in_the_notation_only_for_who_asks() -> None:
     assert (list(rich.pictures), list(matched.pictures), rich.notes) == ([NAME, other], [other], ())
     assert (plain.passages, plain.pictures) == ({"uno": "Primero.\nAparte\nFuerte\nÚltimo *así*."}, {})
     assert rich.outside == plain.outside
+
+
+@pytest.mark.parametrize("write", [write_docx, write_odt])
+def test_a_rich_passage_that_nobody_touched_comes_back_as_it_went(write: Callable[[Paper], bytes]) -> None:
+    text = f'# Uno\n**5** m^2^ y m² en [la ley]({LAW})^[Salvo *una*.]\n### Tres\n- *Punto*\n![Plano](p "Obras")\n'
+    words = {"a": text + "![Otro](p)\nFuente: Obras", "b": "![Primero](p)\n## Dos\n![Último](p)"}
+    passages = (Passage(key, one, is_rich=True, level=2, pictures={"p": PLAN}) for key, one in words.items())
+    blocks = (Heading("Historia"), Heading("Antes", 2), next(passages), Paragraph("Dato."), *passages, Heading("Fin"))
+
+    found = read_passages(write(Paper("Informe", "es", "2031-01-01", blocks=blocks, mark="m")), is_rich=True)
+
+    assert (found.match_pictures({"p": PLAN}).passages, found.notes) == (words, ())
+
+
+@both
+def test_a_shaped_manuscript_comes_back_with_its_picture_and_its_comments(write: Callable[[Manuscript], bytes]) -> None:
+    copy = read(write(SHAPED))
+
+    names = match_pictures(copy.pictures, SHAPED.pictures)
+    assert [replace(one, shaped=rename_pictures(one.shaped, names)) for one in copy.after[1:]] == list(SHAPED.parts)
+    assert [(one.part, one.quote) for one in copy.comments] == [(2, "1. Obliga a todas y"), (4, "Ruta")]
+    assert not copy.losses
+
+
+@pytest.mark.slow
+@both
+@tries(40)
+@given(rows=st.lists(st.lists(CELLS, min_size=1, max_size=2), min_size=1, max_size=3), cut=st.integers(1, 9))
+def test_any_shape_is_read_back_wherever_a_comment_ends(
+    write: Callable[[Manuscript], bytes], rows: list[list[tuple[Run, ...]]], cut: int
+) -> None:
+    parts = tuple(
+        Part("row" if row[1:] else "text", "\t".join(map(spell_cell, row)), f"A{n}", "\t".join(map(write_runs, row)))
+        for n, row in enumerate(rows)
+    )
+    notes = (Note("Alguien", WHEN, "Nota", "A0", parts[0].text[1 : 1 + cut]),)
+
+    assert read(write(Manuscript("Título", "es-MX", parts, notes=notes))).after[1:] == parts
