@@ -91,3 +91,12 @@ class BytesDropped(Trace):
     sentence = _("%(actor)s removed stored files")
 
     count: int
+
+
+class PictureAdded(Trace):
+    """A file became a picture of the texts of something."""
+
+    name = "files.picture-added"
+    sentence = _("%(actor)s added a picture to a text")
+
+    owner: str

@@ -77,6 +77,8 @@ class File(models.Model):
     is_unclean = models.BooleanField(default=False)
     # It came in an ark: somebody else cleaned and screened it, and only what was public of its bytes is here.
     is_inherited = models.BooleanField(default=False)
+    # Of a picture in a shaped text, the urn of what that text belongs to (illustrations.py).
+    owner = models.CharField(max_length=160, blank=True, default="", db_default="", db_index=True)
 
     class Meta:
         ordering = ["-uploaded_at", "-pk"]

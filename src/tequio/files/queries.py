@@ -21,6 +21,11 @@ from tequio.files.archives import refuse_members as refuse_members
 from tequio.files.examination import examine_ahead as examine_ahead
 from tequio.files.examination import examine_first as examine_first
 from tequio.files.examination import shrink_picture as shrink_picture
+from tequio.files.illustrations import Illustrated as Illustrated
+from tequio.files.illustrations import find_pictures as find_pictures
+from tequio.files.illustrations import illustrated as illustrated
+from tequio.files.illustrations import list_kept_pictures as list_kept_pictures
+from tequio.files.illustrations import read_pictures as read_pictures
 from tequio.files.models import Blob, File, Screening
 from tequio.files.publiccopy.blackout import Boxes
 from tequio.files.screening.finding import WHOLE, Screened

@@ -11,6 +11,7 @@ from django.utils.translation import pgettext_lazy
 TITLE_LENGTH = 300
 CREDIT_LENGTH = 200
 NAME_LENGTH = 120
+MOST_PICTURES = 100  # of the texts of one thing
 
 # For the `accept` attribute of a file field. The content decides; this only helps to choose.
 PICTURES = ".jpg,.jpeg,.png,.webp,.heic,.heif"

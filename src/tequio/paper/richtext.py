@@ -15,7 +15,7 @@ A line is `parse_picture`, or else `split_heading` and then `parse_line`; back: 
 names and titles go in through `escape_text` or `write_link`, or as a `Run` where they share a line with shaped words.
 
 In a paper: the blocks of `writing.py` that are `is_rich`; in another template of Typst: `typeset.describe_runs`.
-On a page and in a form: `web/richtext.py`. Pictures are kept by `files/actions/pictures.py`.
+On a page: `web/richtext.py`; in a form: `web/editor.py`. To keep and find its pictures: `files/illustrations.py`.
 """
 
 from __future__ import annotations

@@ -13,3 +13,4 @@ from tequio.files.actions.keeping import (
     renew_copy,
     review_scans,
 )
+from tequio.files.actions.pictures import keep_picture

@@ -10,6 +10,7 @@ from django.utils.safestring import SafeString
 
 from tequio.kit.articles import add_articles
 from tequio.web.filters import arrange_filters, is_long, make_search
+from tequio.web.richtext import Notes, render_text
 from tequio.web.states import write_state
 from tequio.web.ways import name_download
 
@@ -22,6 +23,12 @@ register.simple_tag(write_state, name="state")
 def download(extension: str, what: Any = "") -> str:
     """Name a link to a file: {% download "pdf" _("the act") %}."""
     return str(name_download(extension, what))
+
+
+@register.simple_tag
+def rich_text(text: str, *, pictures: Any = None, depth: int = 1, name: str = "nota") -> SafeString:
+    """Show a shaped text under a heading of some `depth`; each of one page needs its `name`, for its footnotes."""
+    return render_text(text, pictures=pictures, depth=depth, notes=Notes(name))
 
 
 @register.simple_block_tag
