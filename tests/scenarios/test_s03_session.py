@@ -154,10 +154,10 @@ def nominate(desk: Page, number: str, title: str) -> None:
 def prepare_and_call(desk: Page) -> None:
     desk.click("text=Preparar una sesión")
     send(desk, number="18", on="2020-01-18", hour="10:00", venue="Universidad de La Salle Bajío", room="Salón J-30")
-    # Both nominations came onto the agenda by themselves. That of the Congress is left for general matters.
-    desk.click("a:has-text('Quitar: fracción IV, inciso a)')")
+    # Both nominations came first onto the agenda by themselves. That of the Congress is left for general matters.
+    desk.click("a:has-text('Quitar: fracción I, inciso a)')")
     send(desk)
-    for text in MATTERS:
+    for text in ("Se da cuenta del nombramiento del Comisionado", *MATTERS):
         desk.click("a:has-text('Agregar un inciso: fracción IV')")
         send(desk, text=text)
     add_paper(desk, "IV, inciso b)")
@@ -169,7 +169,7 @@ def prepare_and_call(desk: Page) -> None:
     desk.click("text=Revisar y enviar la convocatoria")
     send(desk, short_notice="La fecha se acordó en la sesión anterior.")
     marks = desk.locator(".agenda-mark").all_inner_texts()
-    assert marks == ["I.", "II.", "III.", "IV.", "a)", "b)", "c)", "d)", "e)", "f)", "V.", "VI."]
+    assert marks == ["I.", "a)", "II.", "III.", "IV.", "a)", "b)", "c)", "d)", "e)", "f)", "V.", "VI."]
 
 
 def add_paper(desk: Page, point: str) -> None:
@@ -208,11 +208,10 @@ def agree(desk: Page, text: str, *annexes: str, is_voted: bool = True) -> None:
     note(desk, "Control+Enter")
 
 
-def accredit(desk: Page, who: str = "") -> None:
-    """Note an accreditation. The vote on the point is chosen already, and so is a substitute whom the point names."""
+def accredit(desk: Page, who: str) -> None:
+    """Accredit a substitute whom no point names. The vote on the point is chosen already."""
     desk.click("#tool-accredit summary")
-    if who:
-        choose(desk, "#accredit-who", who)
+    choose(desk, "#accredit-who", who)
     note(desk, button="[value=accredit]")
 
 
@@ -234,7 +233,12 @@ def call_the_roll(desk: Page) -> None:
 
 
 def take_first_agreements(desk: Page) -> None:
-    go_on(desk, "I", "II")
+    go_on(desk, "I", "I, inciso a)")
+    assert "la suplencia queda acreditada" in desk.inner_text("#now")
+    note(desk, "u", "Enter")
+    wait_for(desk, "#log", "Acreditación")
+    assert "la suplencia queda acreditada" not in desk.inner_text("#now")
+    go_on(desk, "II")
     desk.click("#tool-matter > summary")
     desk.fill("#matter-text", "Oficios del Comité y del Congreso")
     desk.keyboard.press("Control+Enter")
@@ -249,9 +253,6 @@ def take_first_agreements(desk: Page) -> None:
     agree(desk, "Se da la bienvenida a cuatro integrantes del Comité de Participación Ciudadana.", is_voted=False)
     go_on(desk, "IV", "IV, inciso a)")
     agree(desk, "Se reconoce al Comisionado como suplente, conforme al artículo 13.")
-    assert "anota abajo la acreditación" in desk.inner_text("#now")
-    accredit(desk)
-    assert "anota abajo la acreditación" not in desk.inner_text("#now")
     wait_for(desk, "#quorum", "7 de 9")
 
 
@@ -307,11 +308,11 @@ def sign_the_act(desk: Page) -> None:
 def anybody_reads_it(page: Page) -> None:
     """The observable result, on a telephone and without an account."""
     said = " ".join(page.inner_text("main").split())
-    assert page.locator(".act p[id^=acuerdo-] > strong").all_text_contents() == [f"{one}. " for one in ORDINALS]
-    origins = re.findall(r"Origen: [^;]+; (aprobado por unanimidad|de carácter informativo)", said)
-    assert [n for n, one in enumerate(origins, 1) if "informativo" in one] == [2, 6, 7, 8]
+    assert page.locator(".act p[id^=acuerdo-] > strong").all_text_contents() == [f"Acuerdo {one}. " for one in ORDINALS]
+    stated = re.split(rf"Acuerdo (?:{'|'.join(ORDINALS)})\. ", said)[1:]
+    assert [n for n, one in enumerate(stated, 1) if "De carácter informativo" in one] == [2, 6, 7, 8]
     # The institute counts once with its substitute, guests never, and the Congress only once hers is accredited.
-    assert re.findall(r"a favor, (\d+); en contra, 0", said) == ["7"] * 5 + ["8"]
+    assert re.findall(r"a favor, (\d+); en contra, 0", said) == ["7"] * 6 + ["8"]
     assert said.count("(Comité de Participación Ciudadana), con carácter de persona invitada") == 4
     quorum = page.locator(".act table").first.locator("tbody th").all_text_contents()
     assert quorum == [one for one in SEATS if one not in ABSENT]

@@ -191,7 +191,7 @@ def _paper_data(paper: Paper) -> dict[str, Any]:
         "subject": paper.subject,
         "keywords": list(paper.keywords),
         "landscape": paper.is_landscape,
-        "letterhead": _letterhead_data(paper.letterhead) if paper.letterhead else None,
+        "letterhead": describe_letterhead(paper.letterhead) if paper.letterhead else None,
         "address": paper.address,
         "qr": draw_qr(paper.address, "svg").decode() if paper.address else "",
         "blocks": list(_group_photos(blocks)),
@@ -253,7 +253,8 @@ def draw_qr(address: str, kind: str) -> bytes:
     return drawn.getvalue()
 
 
-def _letterhead_data(head: Letterhead) -> dict[str, Any]:
+def describe_letterhead(head: Letterhead) -> dict[str, Any]:
+    """Return a letterhead as a Typst template takes it."""
     size = fit_arms(head.arms) if head.arms else ()
     return asdict(replace(head, arms=b"")) | {
         "arms": _wrap_picture(head.arms) if head.arms else "",

@@ -21,7 +21,7 @@ from tequio.formalities.signing.models import Instrument
 from tequio.forum.acts import events, policies, queries
 from tequio.forum.acts.models import Act, Addendum
 from tequio.forum.acts.papers import addenda, assembly, printing, sheet
-from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, LONGEST_PLACE, OPENING, WHY_NOT, ActKind
+from tequio.forum.acts.vocab import LONGEST_PLACE, NOBODY, OWN_PLACES, SOMEBODY_ELSE, WHY_NOT, ActKind
 from tequio.forum.floor.queries import read_floor
 from tequio.forum.sessions.models import Session
 from tequio.kit.actor import SYSTEM, Actor
@@ -88,19 +88,32 @@ def restore_act(*, session: Session, actor: Actor, at: datetime) -> Act:
 
 
 @transaction.atomic
-def adjust_sheet(*, session: Session, signers: Collection[str], actor: Actor, at: datetime) -> Act:
-    """Say which attendees, by their keys, stand on the signature sheet; whoever comes later does as usual."""
+def adjust_sheet(
+    *,
+    session: Session,
+    signers: Collection[str],
+    officers: Mapping[str, str] | None = None,
+    actor: Actor,
+    at: datetime,
+) -> Act:
+    """Say which attendees, by their keys, stand on the signature sheet; whoever comes later does as usual.
+
+    `officers` may have the `president` and the `secretary`, each a key, and the `name` and `title` of a secretary who
+    is not on the roll. What it leaves out is as the roll has it.
+    """
     act = _lock_act(session)
     require(policies.can_write_act(actor, act))
     floor = read_floor(act.session)
     came, usual = {one.key for one in floor.attendees}, sheet.find_usual_signers(floor)
-    if not signers or not came.issuperset(signers):
+    if (came and not signers) or not came.issuperset(signers):
         raise Refused("signers", _("Choose at least one of those who came."))
     before, act.sheet = act.sheet, {key: key in signers for key in sorted(came) if (key in signers) != (key in usual)}
-    if before == act.sheet:
+    named, act.officers = act.officers, act.officers if officers is None else _check_officers(act, officers, came)
+    if (before, named) == (act.sheet, act.officers):
         return act
     act.save()
-    audit(events.SheetAdjusted(**_name_act(act), before=before, after=act.sheet), actor=actor, at=at)
+    before, after = (before | _trace_officers(named), act.sheet | _trace_officers(act.officers))
+    audit(events.SheetAdjusted(**_name_act(act), before=before, after=after), actor=actor, at=at)
     return act
 
 
@@ -116,13 +129,13 @@ def freeze_act(*, session: Session, seen: str = "", actor: Actor, at: datetime) 
     act = queries.find_act(reload_row(Session.objects.select_related("body__jurisdiction"), session.pk))
     require(policies.can_freeze_act(actor, act))
     draft = _assemble_final(act)
-    document, pdf = draft.document, printing.write_pdf(draft.document)
+    document, pdf = draft.document, printing.write_act_pdf(act, draft.document)
     with transaction.atomic():
         locked = _lock_act(session)
         if read_versions() != versions:
             require(policies.can_freeze_act(actor, locked))
             act, draft = locked, _assemble_final(locked)
-            pdf = pdf if draft.document == document else printing.write_pdf(draft.document)
+            pdf = pdf if draft.document == document else printing.write_act_pdf(act, draft.document)
         _seal_act(act, draft, at)
         if seen not in ("", act.sha256):
             raise Refused(
@@ -198,7 +211,8 @@ def add_addendum(
         raise Refused(None, _("Somebody else added an addendum meanwhile. Read it before you add yours."))
     document = addenda.assemble_addendum(act, made.number, addenda.take_correction(act, values), at)
     made.title, (made.text, made.sha256) = document["title"], encode_document(document)
-    made.instrument = _put_to_signers(act, document, printing.write_pdf(document), sheet.recall_lines(act), actor, at)
+    pdf = printing.write_act_pdf(act, document)
+    made.instrument = _put_to_signers(act, document, pdf, sheet.recall_lines(act), actor, at)
     made.save()
     fact = events.AddendumFrozen(**_name_act(act), number=made.number, text=made.sha256, pdf=made.instrument.sha256)
     record(fact, actor=actor, at=at)
@@ -214,8 +228,28 @@ def _name_act(act: Act) -> dict[str, Any]:
     return {"tenant": act.jurisdiction.urn, "subject": act.urn}
 
 
+def _check_officers(act: Act, officers: Mapping[str, str], came: Collection[str]) -> dict[str, str]:
+    said = {
+        name: " ".join(tidy(officers.get(name, "")).split()) for name in ("president", "secretary", "name", "title")
+    }
+    for name, others in (("president", (NOBODY,)), ("secretary", (NOBODY, SOMEBODY_ELSE))):
+        if said[name] not in ("", *came, *others):
+            raise Refused(name, _("Choose one of those who came."))
+    if said["secretary"] != SOMEBODY_ELSE:
+        if said["name"] or said["title"]:
+            raise Refused("secretary", _("You wrote a name or a post: choose “Somebody else”, or delete them."))
+        return {name: value for name, value in said.items() if value}
+    if not (said["title"] or act.session.body.secretary_id):
+        raise Refused("title", _("Write the post of whoever was the secretary."))
+    return said
+
+
+def _trace_officers(officers: Mapping[str, str]) -> dict[str, str]:
+    return {f"({name})": value for name, value in officers.items() if name != "name"}
+
+
 def _take_words(session: Session, words: Mapping[str, str]) -> dict[str, str]:
-    places = {OPENING, CLOSING, LEGAL_BASIS, *session.items.values_list("public_id", flat=True)}
+    places = {*OWN_PLACES, *session.items.values_list("public_id", flat=True)}
     for place, text in words.items():
         if place not in places:
             raise Refused(None, _("The agenda changed meanwhile: look at it again before you save."))

@@ -12,9 +12,11 @@ from django.utils.text import slugify
 
 from tequio.formalities.correspondence.queries import find_by_number
 from tequio.formalities.signing.actions import add_scan
-from tequio.forum.acts import actions
+from tequio.forum.acts import actions, queries
+from tequio.forum.acts.papers import sheet
 from tequio.forum.floor import actions as floor
 from tequio.forum.floor.models import Vote
+from tequio.forum.floor.queries import read_floor
 from tequio.forum.models import Body, Holder
 from tequio.forum.sessions import actions as sessions
 from tequio.forum.sessions.models import Item, Paper
@@ -94,6 +96,8 @@ class Retelling:
         for number, cited in self.told["cites"]:
             floor.correct_agreement(agreement=taken[number], cites=[taken[cited]], **self.noting)
         actions.write_act(words={"legal_basis": self.told["legal_basis"]}, **self.by)
+        signers = [one.key for one in sheet.choose_signers(queries.find_act(self.session), read_floor(self.session))]
+        actions.adjust_sheet(signers=signers, officers={"secretary": self.told["secretary"]}, **self.by)
         floor.take_item(item=self.session.items.get(kind="act"), **self.noting)
         self.approve(question="Acta de la presente sesión", purpose="act")
         floor.close_session(**self.by)

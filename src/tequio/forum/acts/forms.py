@@ -6,15 +6,31 @@ from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
 from django import forms
-from django.utils.text import Truncator
+from django.utils.html import escape
 from django.utils.translation import gettext_lazy as _
-from django.utils.translation import pgettext_lazy
+from django.utils.translation import pgettext, pgettext_lazy
 
 from tequio.forum.acts.models import Act
+from tequio.forum.acts.papers.grounds import find_grounds
+from tequio.forum.acts.papers.officers import find_officers, list_presidents
 from tequio.forum.acts.papers.phrases import begin_sentence, name_attendee
-from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, LONGEST_PLACE, OPENING
+from tequio.forum.acts.queries import list_approved_papers
+from tequio.forum.acts.vocab import (
+    CLOSING,
+    LEGAL_BASIS,
+    LONGEST_PLACE,
+    NOBODY,
+    OPENING,
+    QUORUM_BASIS,
+    SOMEBODY_ELSE,
+    UNANNEXED,
+    VOTES_BASIS,
+    ActKind,
+)
 from tequio.forum.floor.models import Attendee
+from tequio.forum.floor.queries import Floor
 from tequio.forum.sessions.models import Item
+from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE
 from tequio.kit.text import tidy
 from tequio.web.forms import RefusableForm, reason_field
 
@@ -24,6 +40,27 @@ def _make_box(label: Any, help_text: Any = "", rows: int = 3, *, required: bool 
     return forms.CharField(label=label, help_text=help_text, required=required, max_length=LONGEST_PLACE, widget=widget)
 
 
+def _ask_basis(label: Any, found: str) -> forms.CharField:
+    hint = _("If it stays empty, the minutes cite %(basis)s. Check it against the rules.") % {"basis": escape(found)}
+    without = _("For example: article 12 of the Rules. It is filled in by itself where the body has rules in force.")
+    return forms.CharField(label=label, help_text=hint if found else without, required=False, max_length=LONGEST_LINE)
+
+
+def _ask_legal_basis() -> forms.CharField:
+    return _make_box(
+        pgettext_lazy("act", "Legal basis"),
+        _("Printed word for word after “The foregoing, on the basis of”: article 13 of the Rules, say."),
+    )
+
+
+def ask_knows_approval() -> forms.BooleanField:
+    """Return the box without which minutes that were approved are not changed."""
+    label = _("I know that the minutes were approved, and that a change needs a new vote")
+    field = forms.BooleanField(label=label, required=False)
+    field.is_needed = True  # type: ignore[attr-defined]
+    return field
+
+
 class WordsForm(RefusableForm):
     """The free places of a draft."""
 
@@ -31,27 +68,29 @@ class WordsForm(RefusableForm):
 
     def __init__(self, data: Any, *, act: Act, items: Sequence[Item], is_approved: bool) -> None:
         super().__init__(data, initial=act.words | {"revision": act.revision})
-        self.places = {
+        self.places = self.ask_places(act, items)
+        self.fields |= self.places
+        if is_approved:
+            self.fields["knows_approval"] = ask_knows_approval()
+
+    def ask_places(self, act: Act, items: Sequence[Item]) -> dict[str, forms.Field]:
+        """Return the field of each place."""
+        del act
+        return {
             OPENING: _make_box(
                 _("Opening words"), _("Such as a welcome. The date, time and quorum are already included.")
             ),
-            **{one.public_id: _make_box(begin_sentence(one.cite), Truncator(one.text).chars(160), 2) for one in items},
+            **{one.public_id: _make_box(begin_sentence(one.cite), escape(one.text), 2) for one in items},
             CLOSING: _make_box(_("Closing remarks")),
-            LEGAL_BASIS: _make_box(
-                pgettext_lazy("act", "Legal basis"),
-                _("Printed word for word after “The foregoing, on the basis of”: article 13 of the Rules, say."),
-            ),
+            LEGAL_BASIS: _ask_legal_basis(),
         }
-        self.fields |= self.places
-        if is_approved:
-            label = _("I know that the minutes were approved, and that a change needs a new vote")
-            self.fields["knows_approval"] = forms.BooleanField(label=label, required=False)
-            self.fields["knows_approval"].is_needed = True  # type: ignore[attr-defined]
 
     @property
     def arguments(self) -> dict[str, Any]:
         """The places that were sent: one that the page did not have yet stays as it is."""
         words = {name: self.cleaned_data[name] for name in self.places if name in self.data}
+        if UNANNEXED in self.places:
+            words[UNANNEXED] = " ".join(sorted(self.cleaned_data[UNANNEXED]))
         told = {name: self.cleaned_data.get(name, False) for name in ("revision", "knows_approval")}
         return {"words": words, **told}
 
@@ -60,21 +99,85 @@ class WordsForm(RefusableForm):
         if self.cleaned_data.get("revision", act.revision) == act.revision:
             return
         for name, text in self.arguments["words"].items():
-            if tidy(text) != act.words.get(name, ""):
+            if name != UNANNEXED and tidy(text) != act.words.get(name, ""):
                 self.add_error(name, _("What is saved now: “%(text)s”") % {"text": act.words.get(name, "")})
         self.data = self.data.copy()  # type: ignore[attr-defined]
         self.data["revision"] = act.revision
 
 
-class SheetForm(RefusableForm):
-    """Who stands on the signature sheet."""
+class GroundsForm(WordsForm):
+    """The articles that a draft cites, and the approved papers that it leaves out."""
 
+    def ask_places(self, act: Act, items: Sequence[Item]) -> dict[str, forms.Field]:
+        del items
+        grounds = find_grounds(act.session)
+        places: dict[str, forms.Field] = {
+            QUORUM_BASIS: _ask_basis(_("Legal basis of the quorum"), grounds.quorum),
+            VOTES_BASIS: _ask_basis(_("Legal basis of the votes"), grounds.votes),
+            LEGAL_BASIS: _ask_legal_basis(),
+        }
+        if approved := list_approved_papers(act.session):
+            self.initial[UNANNEXED] = act.words.get(UNANNEXED, "").split()
+            places[UNANNEXED] = forms.MultipleChoiceField(
+                label=_("Papers that are not annexed"),
+                help_text=_("The papers of an approved point are annexed to the minutes, unless you tick them here."),
+                choices=[(one.public_id, one.title) for one in approved],
+                widget=forms.CheckboxSelectMultiple,
+                required=False,
+            )
+        return places
+
+
+class SheetForm(RefusableForm):
+    """Who stands on the signature sheet; with the `act` and its `floor`, also who presided and who was secretary."""
+
+    president = forms.ChoiceField(label=_("Who presided"), required=False)
+    secretary = forms.ChoiceField(
+        label=_("Who was the secretary"), help_text=_("The secretary always signs."), required=False
+    )
+    name = forms.CharField(
+        label=_("Name of the secretary"),
+        help_text=_("Only if you chose “Somebody else”. It is published."),
+        max_length=200,
+        required=False,
+    )
+    title = forms.CharField(label=_("Post of the secretary"), max_length=LONGEST_TITLE, required=False)
     signers = forms.MultipleChoiceField(label=_("Who signs the minutes"), widget=forms.CheckboxSelectMultiple)
 
-    def __init__(self, data: Any, *, came: Iterable[Attendee], signers: Collection[str]) -> None:
+    def __init__(
+        self,
+        data: Any,
+        *,
+        came: Iterable[Attendee],
+        signers: Collection[str],
+        act: Act | None = None,
+        floor: Floor | None = None,
+    ) -> None:
         super().__init__(data, initial={"signers": list(signers)})
-        choices = [(one.key, f"{name_attendee(one)} · {one.get_capacity_display()}") for one in came]
-        self.fields["signers"].choices = choices  # type: ignore[attr-defined]
+        people = [(one.key, f"{name_attendee(one)} · {one.get_capacity_display()}") for one in came]
+        usual = [name_attendee(one) for one in list_presidents(floor)] if floor else []
+        by_roll = _("As the roll has it: %(who)s") % {"who": "; ".join(usual) or pgettext("act", "nobody")}
+        for name, choices in (
+            ("signers", people),
+            ("president", [("", by_roll), *people, (NOBODY, _("Nobody presided"))]),
+            ("secretary", [(NOBODY, _("It is not on record")), *people, (SOMEBODY_ELSE, _("Somebody else"))]),
+        ):
+            self.fields[name].choices = choices  # type: ignore[attr-defined]
+        if not people:
+            del self.fields["signers"]
+        if act and floor:
+            secretary = find_officers(act, floor).secretary
+            self.initial |= act.officers | {"secretary": (secretary.key or SOMEBODY_ELSE) if secretary else NOBODY}
+            if secretary and not secretary.key and secretary.institution:
+                self.fields["title"].help_text = _("If it stays empty: %(post)s.") % {"post": escape(secretary.title)}
+            if act.kind == ActKind.NOT_HELD:
+                del self.fields["president"]
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """Who signs; and the officers, unless the page did not ask for them."""
+        said = dict(self.cleaned_data)
+        return {"signers": said.pop("signers", ()), "officers": said if "secretary" in self.data else None}
 
 
 class FreezeForm(RefusableForm):

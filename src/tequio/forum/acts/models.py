@@ -45,6 +45,8 @@ class Act(Frozen):
     # What stands in its free places; and by the key of an attendee, whether they sign, where the keeper said otherwise.
     words = models.JSONField(default=dict, blank=True)
     sheet = models.JSONField(default=dict, blank=True)
+    # What the keeper said of who presided and who was secretary: `papers/officers.py` reads it.
+    officers = models.JSONField(default=dict, blank=True)
     # Counts the changes of its words, so that nobody undoes one without seeing it.
     revision = models.PositiveIntegerField(default=0)
     # When its words last changed, and the key of the newest step of any session then: only a later vote approves them.

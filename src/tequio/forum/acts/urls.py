@@ -21,6 +21,7 @@ urlpatterns = [
     re_path(rf"{_ONE}/con-anexos\.pdf$", reading.download_bound, name="act_bound"),
     re_path(rf"{_ONE}/lectura/$", reading.show_aloud, name="act_reading"),
     re_path(rf"{_ONE}/redactar/$", writing.write_act, name="write_act"),
+    re_path(rf"{_ONE}/fundamento/$", writing.write_grounds, name="act_grounds"),
     re_path(rf"{_ONE}/restaurar/$", writing.restore_act, name="restore_act"),
     re_path(rf"{_ONE}/hoja-de-firmas/$", writing.adjust_sheet, name="act_sheet"),
     re_path(rf"{_ONE}/publicar/$", writing.freeze_act, name="freeze_act"),

@@ -39,6 +39,13 @@ ENDED = (SessionState.CLOSED, SessionState.NOT_HELD)
 HAS_ACT = (SessionState.OPEN, SessionState.SUSPENDED, *ENDED)
 # The free places; the narrative of an item stands under the item's public id.
 OPENING, CLOSING, LEGAL_BASIS = "opening", "closing", "legal_basis"
+# The articles on which quorum and votes rest, where they are others than those found in the rules.
+QUORUM_BASIS, VOTES_BASIS = "quorum_basis", "votes_basis"
+# The public ids of the papers that were approved and are not annexed, with blanks between them.
+UNANNEXED = "unannexed"
+OWN_PLACES = (OPENING, CLOSING, LEGAL_BASIS, QUORUM_BASIS, VOTES_BASIS, UNANNEXED)
+# Who presided or was secretary, in place of the key of an attendee: no key has these signs.
+NOBODY, SOMEBODY_ELSE = "(nobody)", "(other)"
 LONGEST_PLACE = 20_000
 # Names the shape of a frozen document: what reads one goes on reading every earlier shape.
 SHAPE = 1

@@ -14,6 +14,7 @@ from tequio.forum.charter.queries.clauses import read_clauses
 from tequio.forum.charter.queries.reforms import reforms
 from tequio.paper import typeset
 from tequio.paper.writing import Block, Heading, Items, Paper, Paragraph, Signatures
+from tequio.people.queries import make_letterhead
 from tequio.web.printouts import Printout
 from tequio.web.templatetags.tequio import day, period
 
@@ -46,6 +47,7 @@ def _typeset_paper(thing: Charter | Reform, dated: date, blocks: tuple[Block, ..
         header=thing.body.name if thing.is_public else " · ".join((thing.body.name, _("Draft"))),
         footer=day(dated),
         blocks=blocks,
+        letterhead=make_letterhead(thing.jurisdiction, authority=thing.body.name, day=dated),
         address=f"{settings.BASE_URL}{thing.get_absolute_url()}",
     )
     return typeset.pdf(paper)

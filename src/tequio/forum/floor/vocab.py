@@ -89,4 +89,6 @@ RECOUNTS = (StepKind.RECOUNT, StepKind.RETALLY)
 # The steps that nobody did in the room: none is struck out, and a session may have ended before them.
 FIRM = (StepKind.STRIKE, StepKind.CORRECTION, StepKind.SUCCESSION, StepKind.RENAMING, *RECOUNTS)
 LONGEST_KEY = 64
+# The accreditation that follows from a vote has the key of that vote, and this.
+ACCREDITS = "-a"
 MOST_STEPS = 5000

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from collections.abc import Iterable
 from datetime import datetime
-from textwrap import shorten
 from typing import Any
 
 from django.urls import reverse
@@ -18,6 +17,7 @@ from tequio.forum.followup import actions, queries
 from tequio.forum.followup.lists import AGREEMENTS, NOTES, VOTES, show_state
 from tequio.forum.models import Body
 from tequio.forum.queries import body_panels
+from tequio.forum.queries.wording import quote_sentences
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.queries import Matter, session_panels, waiting_matters
 from tequio.gatherings.queries import Panel
@@ -85,7 +85,7 @@ def list_open_matters(body: Body, starts_at: datetime) -> list[Matter]:
         said = {
             "ordinal": one.ordinal,
             "session": one.session,
-            "words": shorten(one.text, 200, placeholder="…"),
+            "words": quote_sentences(one.text),
         }
         if one.observations_until:
             text = _("Observations on agreement %(ordinal)s of the %(session)s: «%(words)s»") % said

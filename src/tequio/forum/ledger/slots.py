@@ -9,7 +9,9 @@ from django.utils.translation import gettext as _
 from tequio.forum import queries as bodies
 from tequio.forum.ledger.lists import ATTENDANCE
 from tequio.forum.models import Body, Holder
+from tequio.forum.queries.wording import fill_wording, word_seat
 from tequio.forum.sessions.queries import Matter, waiting_matters
+from tequio.forum.sessions.vocab import ItemKind
 from tequio.gatherings.queries import Panel
 from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
@@ -37,9 +39,11 @@ def list_nominations(body: Body, at: datetime) -> list[Matter]:
 
 
 def _put_nomination(holder: Holder) -> Matter:
-    said = {"post": holder.title, "seat": holder.seat.label, "number": holder.letter_number}
+    """Put it below the roll call: whoever is accredited then counts in every other vote."""
+    said = {"post": holder.title, "seat": word_seat(holder.seat.label), "number": holder.letter_number}
+    text = _("Nomination of %(post)s as substitute for the %(seat)s")
     if holder.letter_number:
-        text = _("Nomination of %(post)s as substitute for the seat “%(seat)s”, by letter %(number)s") % said
-    else:
-        text = _("Nomination of %(post)s as substitute for the seat “%(seat)s”") % said
-    return Matter(holder.urn, text, holder.get_absolute_url(), _("Who has held the seat “%(seat)s”") % said)
+        text = _("Nomination of %(post)s as substitute for the %(seat)s, by letter %(number)s")
+    title = _("Who has held the seat “%(seat)s”") % {"seat": holder.seat.label}
+    words = fill_wording(text, said, "post", "seat")
+    return Matter(holder.urn, words, holder.get_absolute_url(), title, under=ItemKind.ROLL)

@@ -15,6 +15,7 @@ from tequio.forum.sessions.vocab import SessionMode, SessionState
 from tequio.kit.articles import fill_sentence
 from tequio.kit.days import spell_day, write_day
 from tequio.paper import ical, typeset, writing
+from tequio.people.queries import make_letterhead
 
 
 def make_meeting(session: Session, *, is_for_seats: bool = False) -> ical.Meeting:
@@ -46,7 +47,6 @@ def write_call_pdf(session: Session) -> bytes:
     place = session.jurisdiction
     day = place.day_of(session.changed_at)
     version = _("Version %(n)s") % {"n": session.sequence + 1} if session.is_public else _("Draft, not published")
-    issued = _("%(place)s, %(day)s") % {"place": place.name, "day": spell_day(day)}
     paper = writing.Paper(
         title=_("Call to the %(session)s") % {"session": session},
         language=get_language() or settings.LANGUAGE_CODE,
@@ -54,7 +54,7 @@ def write_call_pdf(session: Session) -> bytes:
         header=session.body.name,
         footer=session.full_name,
         blocks=tuple(_call_blocks(session)),
-        letterhead=writing.Letterhead(session.body.name, issued, version, place.motto),
+        letterhead=make_letterhead(place, authority=session.body.name, day=day, version=version),
         address=settings.BASE_URL + session.get_absolute_url() if session.is_public else "",
     )
     return typeset.pdf(paper)

@@ -8,13 +8,14 @@ from zoneinfo import ZoneInfo
 
 from django import forms
 from django.db.models import QuerySet
+from django.utils.text import capfirst
 from django.utils.translation import gettext_lazy as _
 
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum.models import Body
 from tequio.forum.sessions import queries
 from tequio.forum.sessions.models import Item, Session
-from tequio.forum.sessions.vocab import COLUMNS, LONGEST_ITEM, USUAL_MINUTES, SessionKind, SessionMode
+from tequio.forum.sessions.vocab import COLUMNS, LONGEST_ITEM, USUAL_MINUTES, ItemKind, SessionKind, SessionMode
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE
 from tequio.kit.days import write_day, write_digits
 from tequio.kit.ordinal import MOST
@@ -25,6 +26,8 @@ _FAR_DAYS = 31
 _HOURS = ("%H:%M", "%H:%M:%S", "%H.%M", "%H")
 # What the next session of a body is offered from its last one.
 _USUAL = ("minutes", "mode", "venue", "room", "street", "accessibility")
+# What a copy has besides. Its number, day, purpose and links are its own.
+_COPIED = (*_USUAL, "kind", "hour", "remote_is_public", "on_implementation")
 
 
 def _address_field(label: Any, help_text: Any) -> forms.URLField:
@@ -132,6 +135,30 @@ def _offer_values(body: Body, session: Session | None) -> dict[str, Any]:
     last = body.sessions.first()
     usual = {"kind": SessionKind.ORDINARY, "mode": SessionMode.IN_PERSON, "minutes": USUAL_MINUTES}
     return usual | ({name: getattr(last, name) for name in _USUAL} if last else {})
+
+
+class CopyForm(SessionForm):
+    """A new session that begins as an earlier one was: its place, its hour and its standing agenda."""
+
+    def __init__(self, data: Any, *, body: Body, like: Session) -> None:
+        super().__init__(data, body=body)
+        self.like, self.initial = like, {name: getattr(like, name) for name in _COPIED}
+        points = queries.read_standing_agenda(like)
+        items = [one for point in points for one in (point, *point.subitems) if one.kind == ItemKind.OTHER]
+        if items:
+            self.fields["repeated"] = forms.MultipleChoiceField(
+                label=_("Matters that are repeated"),
+                help_text=_("The usual points and what is pending are always added. Papers are not copied."),
+                choices=[(one.public_id, f"{capfirst(one.cite)}: {one.text}") for one in items],
+                initial=[one.public_id for one in items if one.parent_id is None],
+                widget=forms.CheckboxSelectMultiple,
+                required=False,
+            )
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What was written, and what is repeated of which session."""
+        return super().arguments | {"like": self.like, "repeated": self.cleaned_data.get("repeated", ())}
 
 
 class CallForm(RefusableForm):

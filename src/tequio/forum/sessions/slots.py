@@ -84,6 +84,7 @@ def list_sessions(body: Body, actor: Actor, at: datetime) -> queries.Panel:
     found = (queries.sessions_at_hand() if is_kept else queries.public_sessions()).filter(body=body)[:_SHOWN]
     may_add = is_kept and not body.dissolved_on
     told = {"body": body, "sessions": [(one, BADGES[one.state]) for one in found], "may_add": may_add}
+    told["may_copy"] = may_add and any(one.is_public for one in found)
     return queries.Panel(10, "forum/sessions/_sessions.html", told)
 
 

@@ -148,7 +148,7 @@ def test_who_spoke_for_a_seat_signs_unless_the_keeper_says_otherwise(w):
 
 
 def test_an_act_that_changes_while_it_is_typeset_is_judged_again(w, monkeypatch):
-    def change(_document):
+    def change(_document, **_more):
         actions.write_act(words={"opening": "Otra cosa."}, knows_approval=True, **w.by)
 
     monkeypatch.setattr(actions.printing, "write_pdf", change)

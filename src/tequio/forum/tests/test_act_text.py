@@ -49,17 +49,17 @@ def test_each_point_is_told_with_its_votes_agreements_and_accreditations(w):
         "as stated above",
         "Point IV. ",
         "Point IV, letter a). Contrato\nPresented by: Cultura.",
-        "gave rise to agreement No. 1",
+        "was approved unanimously",
+        "Agreement No. 1. Se aprueba",
+        "received until",
         "Vocal was accredited",
         "Named by: Annex 1, Letter SC/12/2023",
         "letter a), taken up again",
-        "Agreement No. 2 was put on record",
+        "Agreement No. 2. Se informa.\nY más.\nFor information, without a vote.\nIt cites: agreement No. 1.",
         "Vecina arrived, as: guest",
         "Se leyó.",
         "nothing is noted: point VI.",
-        "Taken: point IV, letter a); approved unanimously",
-        "received until",
-        "Y más.\nTaken: point V; for information, without a vote.\nIt cites: agreement No. 1.",
+        "These agreements were taken: No. 1 and No. 2.",
         "Gracias.",
         "These minutes were read",
         "closed at 10:00",
@@ -81,7 +81,7 @@ def test_each_point_is_told_with_its_votes_agreements_and_accreditations(w):
 
 
 def test_a_session_without_quorum_has_its_record_without_a_vote(w, monkeypatch):
-    monkeypatch.setattr("tequio.forum.acts.papers.printing.write_pdf", lambda _told: b"%PDF-1.7\n")
+    monkeypatch.setattr("tequio.forum.acts.papers.printing.write_pdf", lambda _told, **_more: b"%PDF-1.7\n")
     floor.strike_step(step=w.session.log.last(), **w.by)
     for one in w.came[1:]:
         floor.note_departure(attendee=one, **w.by)
@@ -109,8 +109,10 @@ def test_a_result_is_worded_by_its_figures(w):
     for said, words in (
         ({"abstain": 1}, "approved by a majority of votes"),
         ({"no": 1}, "approved by a majority of votes"),
-        ({"casting": "yes"}, "approved by the casting vote"),
-        ({"casting": "no", "result": "rejected"}, "rejected by the casting vote"),
+        ({"casting": "yes"}, "approved, after a tie, by the casting vote"),
+        ({"casting": "no", "result": "rejected"}, "rejected, after a tie, by the casting vote"),
+        ({"yes": 2, "no": 2, "result": "rejected"}, "a tie, so it was not approved"),
+        ({"abstain": 3, "result": "rejected"}, "rejected, for want of the votes required"),
     ):
         assert votes.say_result(Vote(**{"result": "approved"} | said)) == words
     totals = {"yes": 3, "no": 2, "abstain": 1}

@@ -104,13 +104,13 @@ def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, boa
         "Votación nominal, a las 10:09 horas: a favor, 5; en contra, 1; abstenciones, 1.\nQuórum: 8 de 9",
         "En contra: Asiento 6.",
         "Con excusa: Asiento 5.",
+        "Acuerdo Primero. Se aprueba el gasto.",
+        "Responsable: Secretaría de Cultura.\nPlazo: 1 de julio de 2024.",
         "A las 10:20 horas se suspendió la sesión.\nReceso.",
         "A las 09:55 horas del 25 de junio de 2024 se incorporó",
         "A las 10:00 horas del 25 de junio de 2024 se reanudó la sesión.",
         "se retiró la persona Representante 7",
         "desechado, por no reunir los votos requeridos.\nVotación secreta",
-        "Primero. Se aprueba el gasto.",
-        "Responsable: Secretaría de Cultura.\nPlazo: 1 de julio de 2024.",
         "Lo anterior, con fundamento en el art. 13,  fracc. II.",
         "Se dio por concluida la sesión a las 10:04 horas del 25 de junio de 2024.",
     ]
@@ -130,7 +130,7 @@ def test_it_says_no_more_of_a_vote_than_was_noted(board: Any) -> None:
     said = read_words(read_draft(session))
 
     assert "Votación, a las 10:00 horas: a favor, 7;" in said
-    assert "De ello derivó el acuerdo Primero.\nQuedó asentado el acuerdo Segundo." in said
+    assert "de seguimiento.\nAcuerdo Segundo. Se da la bienvenida.\nDe carácter informativo, sin votación." in said
 
 
 @pytest.mark.postgres

@@ -105,7 +105,7 @@ def test_a_whole_session_is_run_without_a_script(board: SimpleNamespace, client:
 
 @pytest.mark.slow
 @pytest.mark.postgres
-def test_a_point_that_names_a_substitute_asks_for_her_accreditation(board: SimpleNamespace, client: Client) -> None:
+def test_a_point_that_names_a_substitute_accredits_her_by_its_vote(board: SimpleNamespace, client: Client) -> None:
     session = worlds_floor.opened(board, AT)
     substitute = Holder.objects.create(seat=board.seats[8], capacity="substitute", title="Suplente del noveno")
     session.items.filter(kind="specific").update(matter=substitute.urn)
@@ -117,6 +117,9 @@ def test_a_point_that_names_a_substitute_asks_for_her_accreditation(board: Simpl
     note(client, session, "item", item=session.items.get(kind="specific").public_id)
     assert read_shown() == {"nominated", "unanimous"}
     vote = note(client, session, "unanimity")
+    assert read_shown() == {"settled"}
+    assert session.log.get(kind="accreditation").holder == substitute
+    note(client, session, "strike", step=f"{vote}-a", text="Se anotó por error.")
     note(client, session, "agree", text="Se reconoce a la suplente.", vote=vote)
     assert read_shown() == {"nominated", "settled"}
     chosen = re.findall(r'value="([^"]+)" selected', client.get(session.address("console")).text)

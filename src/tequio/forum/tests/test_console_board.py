@@ -55,7 +55,7 @@ def test_the_board_offers_what_each_state_allows(w):
     assert board(w).past_quorum == "There was quorum at the opening: 3 of 3 seats; needed: 2."
 
 
-def test_a_point_that_names_a_substitute_is_voted_and_then_accredits_her(w):
+def test_a_point_that_names_a_substitute_is_voted_and_so_accredits_her(w):
     named = clone(w.holder, capacity="substitute", since=None, title="Suplente")
     clone(w.holder, ended_at=AT)
     note(w, "item", item=w.points["agenda"].public_id)
@@ -68,11 +68,13 @@ def test_a_point_that_names_a_substitute_is_voted_and_then_accredits_her(w):
     assert each(now.points, "is_past") == [False, False, True, False, False]
     assert [lit(one) for one in now.seats[1].people] == [{"here", "leaves"}, {"waits", "comes"}]
     assert "vote" not in forms.AgreementForm(now, "agree").initial
-    vote = note(w, "unanimity", key="v").vote
-    form = forms.AccreditationForm(board(w), "accredit")
-    holds(form.initial, vote="v", who=named.public_id)
+    form = forms.AccreditationForm(now, "accredit")
     assert list(dict(form.fields["who"].choices)) == ["", named.public_id]
-    holds(note(w, "accredit", who=named.public_id, vote="v"), holder=named, vote=vote)
+    assert "purpose" in noting.read_note(now, {"do": "unanimity", "key": "w", "question": "Que espere"}).errors
+    vote = (step := note(w, "unanimity", key="v")).vote
+    holds(step, kind="accreditation", holder=named, key="v-a")
+    holds(forms.AccreditationForm(board(w), "accredit").initial, vote="v", who=named.public_id)
+    assert note(w, "accredit", who=named.public_id, vote="v") == step
     assert lit(now := board(w)) & watched == {"settled"}
     assert each(now.notes[4:], "kind") == ["item", "result", "item", "result", "accreditation"]
     holds(now.results[0], vote=vote, outcome="Approved by unanimity: 3 in favour.")

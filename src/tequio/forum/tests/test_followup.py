@@ -126,10 +126,10 @@ def test_an_observation_after_the_period_is_kept_and_marked_and_the_matter_enter
 
 
 @pytest.mark.slow
-def test_an_agenda_quotes_whole_words_of_a_long_agreement(db, at):
+def test_an_agenda_quotes_whole_sentences_of_a_long_agreement(db, at):
     board = worlds.governed(at)
-    held(board, at, text="Se revisará el presupuesto.\n" * 20, observations_until=at.date())
-    assert slots.list_open_matters(board.body, at + DAY)[0].text.endswith(" presupuesto. Se…»")
+    held(board, at, text="Se revisará el presupuesto.\n" * 30, observations_until=at.date())
+    assert slots.list_open_matters(board.body, at + DAY)[0].text.endswith(" presupuesto. […]»")
 
 
 @pytest.mark.postgres

@@ -7,6 +7,7 @@ const KINDS = {
 };
 const STATES = { opening: "open", "not-held": "failed", suspension: "suspended", resumption: "open", closing: "closed" };
 const SECOND_HALF = "-r", BY_WORDS = "="; // forum/console/vocab.py
+const ACCREDITS = "-a"; // forum/floor/vocab.py
 
 // ---- What happened --------------------------------------------------------------------------------------------------
 
@@ -63,6 +64,21 @@ function passTime(board, when) {
   board.when = when;
 }
 
+function accredit(board, person) {
+  for (const one of board.people) one.isReplaced ||= one !== person && one.seat === person.seat && one.capacity === "substitute";
+  person.waits = false;
+}
+
+// A vote that approves a nomination accredits the substitute.
+function accreditNominee(board, voting) {
+  const nominee = voting?.purpose === "matter" && board.items.find((one) => one.id === voting.item)?.nominee;
+  const person = board.people.find((one) => one.waits && one.id === nominee);
+  if (!person) return;
+  board.log.push({ key: voting.vote + ACCREDITS, kind: "accreditation", who: person.id, item: voting.item, vote: voting.vote });
+  board.words[voting.vote + ACCREDITS] = person.label;
+  accredit(board, person);
+}
+
 // Add a step that waits to the log, as the site would.
 function take(board, { key, fields, words, when }) {
   const said = Object.fromEntries(fields), kind = KINDS[said.do];
@@ -78,19 +94,18 @@ function take(board, { key, fields, words, when }) {
   if (said.do === "guest") board.people.push({ id: (step.who = key), label: [said.name, said.title].filter(Boolean).join(", "), isNew: true });
   if (kind === "arrival") Object.assign(step, { isRemote: said.do === "connect" || "is_remote" in said, sits: person?.seat && !person.waits && !person.isReplaced });
   if (kind === "suspension") step.adjourns = said.resumes_at?.slice(0, 10) > dayOf(board, when);
-  if (kind === "accreditation" && person) {
-    for (const one of board.people) one.isReplaced ||= one !== person && one.seat === person.seat && one.capacity === "substitute";
-    person.waits = false;
-  }
+  if (kind === "accreditation" && person) accredit(board, person);
   if (kind === "result") {
     const count = (ballot) => Number(said[ballot] || 0) + fields.filter(([name, value]) => name.startsWith("seat-") && value === ballot).length;
     step.approves = count("yes") > count("no") || (count("yes") === count("no") && said.casting === "yes");
+    if (step.approves) accreditNominee(board, board.log.find((one) => one.kind === "voting" && one.vote === step.vote));
   }
   if (kind !== "voting") return;
-  Object.assign(step, { vote: key, question: said.question || item?.text, method: said.method ?? "unanimity" });
+  Object.assign(step, { vote: key, question: said.question || item?.text, method: said.method ?? "unanimity", purpose: said.purpose || "matter" });
   if (step.method !== "unanimity") return;
   board.log.push({ key: key + SECOND_HALF, kind: "result", vote: key, approves: true });
   board.words[key + SECOND_HALF] = words;
+  accreditNominee(board, step);
 }
 
 function flagsOf({ state, vote, item, coming, last, isMet, board, approved }) {

@@ -55,11 +55,19 @@
   ..block.rows.map(row => (..row.map(cell => table.cell(breakable: false, cell)), table.cell(breakable: false, v(1.35cm)))).flatten(),
 )
 
-#grid(columns: if paper.qr == "" { (1fr,) } else { (1fr, 2.1cm) }, column-gutter: 1.2em, {
-  text(font: sans, size: 12pt, weight: "semibold", par(paper.body))
-  heading(level: 1, paper.title)
-}, ..if paper.qr != "" { (link(paper.address, image(bytes(paper.qr), format: "svg", width: 2.1cm, alt: paper.address)),) })
+// The arms, the body that issues it, and where and when; below them the title, and the way to its page.
+#let head = paper.letterhead
+#let arms = if head.arms != "" { (image(bytes(head.arms), format: "svg", width: head.arms_size.at(0) * 1cm, alt: head.arms_alt),) } else { () }
+#text(font: sans, grid(
+  columns: (..arms.map(_ => auto), 1fr, auto), column-gutter: 1em, align: left + horizon, ..arms,
+  { text(size: 12pt, weight: "semibold", head.authority); if head.motto != "" { linebreak(); text(size: 9.5pt, fill: faint, head.motto) } },
+  text(size: 9.5pt, head.place_and_day),
+))
 #line(length: 100%, stroke: 1pt + accent)
+#grid(
+  columns: if paper.qr == "" { (1fr,) } else { (1fr, 1.8cm) }, column-gutter: 1.2em, align: horizon, inset: (y: 4pt), heading(level: 1, paper.title),
+  ..if paper.qr != "" { (link(paper.address, image(bytes(paper.qr), format: "svg", width: 1.8cm, alt: paper.address)),) },
+)
 
 #for block in paper.blocks {
   if block.kind == "heading" {
@@ -68,6 +76,7 @@
   }
   else if block.kind == "paragraph" {
     if block.style == "note" { pad(left: 1.8em, text(font: sans, size: 9.5pt, par(runs(block.runs)))) }
+    else if block.style == "agreement" { std.block(width: 100%, inset: (left: 1em, y: 3pt), stroke: (left: 2pt + accent), par(justify: true, linebreaks: "simple", runs(block.runs))) }
     else if block.style == "quote" { pad(x: 1.8em, par(runs(block.runs))) }
     else { par(justify: true, linebreaks: "simple", runs(block.runs)) }
   }

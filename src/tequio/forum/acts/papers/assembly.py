@@ -3,13 +3,13 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any
 
 from django.conf import settings
 from django.utils import translation
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
+from django.utils.translation import ngettext, pgettext
 
 from tequio.forum.acts import queries
 from tequio.forum.acts.models import Act
@@ -17,12 +17,15 @@ from tequio.forum.acts.papers import annexes, blocks, opening, sheet, votes
 from tequio.forum.acts.papers.blocks import Block
 from tequio.forum.acts.papers.counting import read_figures
 from tequio.forum.acts.papers.course import Course
-from tequio.forum.acts.papers.phrases import find_day, name_attendee, say_hour, spell_session
+from tequio.forum.acts.papers.grounds import Grounds, find_grounds
+from tequio.forum.acts.papers.officers import Officers, find_officers, word_officers
+from tequio.forum.acts.papers.phrases import end_sentence, find_day, name_attendee, say_hour, spell_session
 from tequio.forum.acts.queries.approval import Approval
-from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, OPENING, SHAPE, ActKind
+from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, OPENING, QUORUM_BASIS, SHAPE, UNANNEXED, VOTES_BASIS, ActKind
 from tequio.forum.floor.models import Agreement, Step
 from tequio.forum.floor.queries import read_floor
 from tequio.forum.floor.vocab import StepKind
+from tequio.forum.queries.wording import fill_wording, word_body
 from tequio.forum.sessions.models import Item
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.days import spell_day
@@ -37,6 +40,8 @@ class Draft:
     approval: Approval
     annexes: Sequence[annexes.Annex]
     lines: Sequence[sheet.Line]
+    officers: Officers = field(default_factory=Officers)
+    grounds: Grounds = field(default_factory=Grounds)  # as they were found in the rules
 
     @property
     def searched(self) -> str:
@@ -55,19 +60,28 @@ def assemble_act(act: Act, *, legal_basis: str = "") -> Draft:
     declared = floor.opening
     # The vote that approves it is told at its end.
     last = approval.vote.pk if approval.vote and approval.is_given else None
-    words = {LEGAL_BASIS: legal_basis} if act.kind == ActKind.PAPER else act.words
+    is_own, is_held = act.kind != ActKind.PAPER, session.state != SessionState.NOT_HELD
+    words = act.words if is_own else {LEGAL_BASIS: legal_basis}
+    approved = queries.list_approved_papers(session) if is_own and is_held else []
+    approved = [one for one in approved if one.public_id not in words.get(UNANNEXED, "").split()]
     with translation.override(settings.LANGUAGE_CODE):
-        course, lines = Course(session, items, words), sheet.list_lines(act, floor)
+        officers, grounds = find_officers(act, floor), find_grounds(session) if is_own else Grounds()
+        course, lines = Course(session, items, words, approved), sheet.list_lines(act, floor, officers)
         told = course.tell_steps([one for one in steps if not (one.kind == StepKind.RESULT and one.vote_id == last)])
         annexed = list(course.annexes.found.values())
         said = [*opening.tell_session(session, declared), *opening.tell_agenda(items)]
-        said += opening.tell_quorum(session, steps, declared) if declared else []
+        if declared:
+            said += opening.tell_quorum(session, steps, declared, words.get(QUORUM_BASIS) or grounds.quorum)
+        said += word_officers(officers, is_held=is_held) if is_own else []
         said += opening.tell_recounts(floor)
-        if session.state != SessionState.NOT_HELD:
+        if is_held:
             said += [blocks.make_heading(_("Course of the session"), "desarrollo")]
-            said += [*blocks.split_paragraphs(words.get(OPENING, "")), *told, *_tell_agreements(course)]
-        said += [*_tell_ending(act, words, approval), *annexes.write_index(annexed), *_write_sheet(act, lines)]
+            said += [*blocks.split_paragraphs(words.get(OPENING, "")), *told]
+        has_votes = any(one.kind == StepKind.RESULT for one in steps)
+        said += _word_basis(words.get(LEGAL_BASIS, ""), (words.get(VOTES_BASIS) or grounds.votes) * has_votes)
+        said += [*_tell_ending(act, course, approval), *annexes.write_index(annexed), *_write_sheet(act, lines)]
         document = _name_document(act) | _describe_floor(steps, items, declared, course)
+        document |= officers.public_data if is_own else {}
         document |= {
             "approved_by": approval.vote.urn if approval.vote and approval.is_given else None,
             "legal_basis": words.get(LEGAL_BASIS, ""),
@@ -75,7 +89,7 @@ def assemble_act(act: Act, *, legal_basis: str = "") -> Draft:
             "signatories": [one.public_data for one in lines],
             "blocks": said,
         }
-    return Draft(document, approval, annexed, lines)
+    return Draft(document, approval, annexed, lines, officers, grounds)
 
 
 def _name_document(act: Act) -> dict[str, Any]:
@@ -140,21 +154,36 @@ def _describe_agreement(agreement: Agreement, course: Course) -> dict[str, Any]:
     }
 
 
-def _tell_agreements(course: Course) -> list[Block]:
-    none = blocks.make_paragraph(_("No agreement was taken."))
-    return [blocks.make_heading(pgettext("act", "Agreements"), "acuerdos"), *(course.agreements or [none])]
+def _word_basis(basis: str, of_votes: str) -> list[Block]:
+    said = [
+        part
+        for sentence, words in (
+            (_("The votes were taken on the basis of %(basis)s"), of_votes),
+            (_("The foregoing, on the basis of %(basis)s"), basis),
+        )
+        if words
+        for part in blocks.split_paragraphs(sentence % {"basis": end_sentence(words)})
+    ]
+    return [blocks.make_heading(pgettext("act", "Legal basis"), "fundamento"), *said] if said else []
 
 
-def _tell_ending(act: Act, words: dict[str, str], approval: Approval) -> list[Block]:
-    session, said = act.session, []
-    if basis := words.get(LEGAL_BASIS):
-        said += [blocks.make_heading(pgettext("act", "Legal basis"), "fundamento")]
-        said += blocks.split_paragraphs(_("The foregoing, on the basis of %(basis)s") % {"basis": _end_sentence(basis)})
-    said += [blocks.make_heading(pgettext("act", "Closing"), "cierre")]
+def _count_agreements(course: Course) -> Block:
+    if not course.agreements:
+        return blocks.make_paragraph(_("No agreement was taken."), anchor="acuerdos")
+    named = [run for one in course.agreements for run in (", ", one)][1:]
+    if len(named) > 1:
+        named[-2] = " " + _("and") + " "
+    lead = ngettext("This agreement was taken:", "These agreements were taken:", len(course.agreements))
+    return blocks.make_paragraph(f"{lead} ", *named, ".", anchor="acuerdos")
+
+
+def _tell_ending(act: Act, course: Course, approval: Approval) -> list[Block]:
+    session, words = act.session, course.words
+    said = [blocks.make_heading(pgettext("act", "Closing"), "cierre")]
     if session.state == SessionState.NOT_HELD:
         said += blocks.split_paragraphs(words.get(OPENING, "")) + blocks.split_paragraphs(words.get(CLOSING, ""))
         return [*said, blocks.make_paragraph(_("This record is drawn up for all due purposes, and signed below."))]
-    said += blocks.split_paragraphs(words.get(CLOSING, ""))
+    said += [_count_agreements(course), *blocks.split_paragraphs(words.get(CLOSING, ""))]
     vote = approval.vote if approval.is_given else None
     if vote and vote.session_id == session.pk:
         read = _("These minutes were read, and their text was %(result)s.") % {"result": votes.say_result(vote)}
@@ -171,17 +200,13 @@ def _tell_ending(act: Act, words: dict[str, str], approval: Approval) -> list[Bl
     return said
 
 
-def _end_sentence(words: str) -> str:
-    return words if words.endswith(".") else f"{words}."
-
-
 def _write_sheet(act: Act, lines: Sequence[sheet.Line]) -> list[Block]:
     if act.kind == ActKind.PAPER:
         return []
     session = act.session
-    belongs = _("This sheet is part of minutes %(id)s, of the session that the body “%(body)s” held on %(day)s.")
+    belongs = _("This sheet is part of minutes %(id)s, of the session that the %(body)s held on %(day)s.")
     if act.kind == ActKind.NOT_HELD:
-        belongs = _("This sheet is part of record %(id)s, of the session that the body “%(body)s” called for %(day)s.")
-    belongs %= {"id": act.public_id, "body": session.body.name, "day": spell_day(find_day(session))}
+        belongs = _("This sheet is part of record %(id)s, of the session that the %(body)s called for %(day)s.")
+    said = {"id": act.public_id, "body": word_body(session.body.name), "day": spell_day(find_day(session))}
     heading = _("Signature sheet of the %(session)s") % {"session": spell_session(session)}
-    return sheet.write_sheet(heading, belongs, [one.public_data for one in lines])
+    return sheet.write_sheet(heading, fill_wording(belongs, said, "body"), [one.public_data for one in lines])

@@ -32,7 +32,7 @@ def bind_act(act: Act) -> bytes:
         said = [*document["blocks"], *_tell_addenda(act)]
         said += [one for annex in annexes for one in _tell_annex(annex, annex["number"] in enclosed)]
         warning = _("A reading copy, with annexes. The minutes and their signatures are at %(url)s")
-        made = printing.write_pdf({**document, "blocks": said}, warning=warning % {"url": document["address"]})
+        made = printing.write_act_pdf(act, {**document, "blocks": said}, warning=warning % {"url": document["address"]})
         return _insert_files(made, [enclosed.get(one["number"]) for one in annexes]) if enclosed else made
 
 

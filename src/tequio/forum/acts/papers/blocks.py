@@ -19,7 +19,7 @@ def make_heading(text: str, anchor: str, level: int = 1) -> Block:
 
 
 def make_paragraph(*runs: str | Run, style: str = "", anchor: str = "") -> Block:
-    """Return a paragraph: plain, a "note" or a "quote"."""
+    """Return a paragraph: plain, a "note", a "quote" or an "agreement"."""
     said = [{"text": one} if isinstance(one, str) else one for one in runs if one]
     return {"kind": "paragraph", "runs": said, "style": style, "anchor": anchor}
 

@@ -11,10 +11,11 @@ from django.utils.translation import pgettext
 from tequio.forum.acts.papers import blocks, votes
 from tequio.forum.acts.papers.annexes import Annexes
 from tequio.forum.acts.papers.blocks import Block
-from tequio.forum.acts.papers.phrases import begin_sentence, name_attendee, say_hour
-from tequio.forum.floor.models import Agreement, Step
-from tequio.forum.floor.vocab import AgreementKind, StepKind
-from tequio.forum.sessions.models import Item, Session
+from tequio.forum.acts.papers.phrases import begin_sentence, end_sentence, name_attendee, say_hour
+from tequio.forum.floor.models import Agreement, Step, Vote
+from tequio.forum.floor.vocab import AgreementKind, StepKind, VotePurpose
+from tequio.forum.queries.wording import fill_wording, word_seat
+from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.forum.sessions.vocab import ItemKind, SessionState
 from tequio.kit.articles import POSTS, add_articles
 from tequio.kit.days import spell_day
@@ -23,14 +24,18 @@ _OF_A_POINT = (StepKind.ITEM, StepKind.INTERVENTION, StepKind.RESULT, StepKind.A
 
 
 class Course:
-    """Tells the steps after the opening, and on its way numbers the annexes and words the agreements."""
+    """Tells the steps after the opening, and on its way numbers the annexes. `approved` papers are annexed too."""
 
-    def __init__(self, session: Session, items: Sequence[Item], words: Mapping[str, str]) -> None:
+    def __init__(
+        self, session: Session, items: Sequence[Item], words: Mapping[str, str], approved: Sequence[Paper] = ()
+    ) -> None:
         self.session, self.words, self.annexes = session, words, Annexes()
         self.items = {one.pk: one for one in items}
         self.reached: set[int] = set()
         self.present: Item | None = None
-        self.agreements: list[Block] = []
+        self.approved = list(approved)
+        self.agreements: list[blocks.Run] = []
+        self.last_vote: int | None = None
 
     def tell_steps(self, steps: Sequence[Step]) -> list[Block]:
         """Return what happened, then the points of which only a narrative tells, and those that were not reached."""
@@ -81,7 +86,8 @@ class Course:
 
     def _tell_step(self, step: Step) -> list[Block]:
         if step.kind == StepKind.RESULT and step.vote:
-            return votes.tell_vote(self.session, step.vote)
+            self.last_vote = step.vote.pk
+            return [*votes.tell_vote(self.session, step.vote), *self._annex_approved(step.vote)]
         if step.kind == StepKind.AGREEMENT and step.agreement:
             return self._tell_agreement(step.agreement)
         if step.kind == StepKind.ACCREDITATION:
@@ -116,38 +122,46 @@ class Course:
         if (holder := step.holder) is None:
             return []
         who = ", ".join(filter(None, (holder.name, holder.title)))
-        sentence = _("%(who)s was accredited as the substitute in the seat “%(seat)s”.")
-        said = [blocks.make_paragraph(begin_sentence(sentence % {"who": who, "seat": holder.seat.label}))]
+        sentence = _("%(who)s was accredited as the substitute in the %(seat)s.")
+        named = {"who": who.removesuffix("."), "seat": word_seat(holder.seat.label)}
+        said = [blocks.make_paragraph(begin_sentence(fill_wording(sentence, named, "seat", "who")))]
         if holder.letter:
             annex = self.annexes.name_letter(holder.letter, self._find_item(step) or self.present)
             said += blocks.make_note(pgettext("act", "Named by"), [annex.link])
         return said
 
+    def _annex_approved(self, vote: Vote) -> list[Block]:
+        if not vote.is_approved or vote.purpose != VotePurpose.MATTER:
+            return []
+        item, papers = self.items.get(vote.item_id or 0), [one for one in self.approved if one.item_id == vote.item_id]
+        self.approved = [one for one in self.approved if one not in papers]
+        return blocks.make_note(pgettext("act", "Annexed"), [self.annexes.name_paper(one, item).link for one in papers])
+
     def _tell_agreement(self, agreement: Agreement) -> list[Block]:
-        """Word an agreement for its own part of the act, and say here that it was taken."""
-        item = self.items.get(agreement.item_id or 0)
-        first, *rest = blocks.split_paragraphs(agreement.text) or [blocks.make_paragraph()]
-        lead = blocks.make_strong(f"{agreement.ordinal}. ")
-        self.agreements += [blocks.make_paragraph(lead, *first["runs"], anchor=_anchor_agreement(agreement)), *rest]
+        """State an agreement; its vote is named only where another was taken in between."""
+        item, vote, anchor = self.items.get(agreement.item_id or 0), agreement.vote, _anchor_agreement(agreement)
+        first, *rest = blocks.split_paragraphs(agreement.text, "agreement") or [blocks.make_paragraph()]
+        lead = blocks.make_strong(_("Agreement %(ordinal)s.") % {"ordinal": agreement.ordinal} + " ")
+        said = [blocks.make_paragraph(lead, *first["runs"], style="agreement", anchor=anchor), *rest]
+        self.agreements.append(blocks.make_link(agreement.ordinal, anchor))
         if agreement.kind == AgreementKind.INFORMATIVE:
-            how = _("for information, without a vote")
-        else:
-            how = votes.say_result(agreement.vote) if agreement.vote else ""
+            said.append(
+                blocks.make_paragraph(end_sentence(begin_sentence(_("for information, without a vote"))), style="note")
+            )
+        is_apart = vote is not None and (vote.pk != self.last_vote or vote.item_id != agreement.item_id)
+        voted = [f"«{' '.join(vote.question.split())}», {votes.say_result(vote)}"] if vote and is_apart else []
         annexed = [self.annexes.name_paper(one, item).link for one in agreement.papers.all()]
         due, until = (spell_day(one) if one else "" for one in (agreement.due_on, agreement.observations_until))
         for term, parts in (
-            (pgettext("act", "Taken"), [item.cite if item else "", how]),
+            (pgettext("act", "Taken"), voted),
             (pgettext("act", "It cites"), map(self._cite_agreement, agreement.cites.all())),
             (pgettext("act", "Responsible"), [agreement.responsible.name if agreement.responsible else ""]),
             (pgettext("act", "Due"), [due]),
             (_("Observations are received until"), [until]),
             (pgettext("act", "Annexed"), annexed),
         ):
-            self.agreements += blocks.make_note(term, parts)
-        # One that only informs may follow a vote, and does not come of it.
-        taken = _("This gave rise to agreement {name}.") if agreement.vote else _("Agreement {name} was put on record.")
-        before, _name, after = taken.partition("{name}")
-        return [blocks.make_paragraph(before, blocks.make_link(agreement.ordinal, _anchor_agreement(agreement)), after)]
+            said += blocks.make_note(term, parts)
+        return said
 
     def _cite_agreement(self, cited: Agreement) -> str | blocks.Run:
         name = _("agreement %(ordinal)s") % {"ordinal": cited.ordinal}

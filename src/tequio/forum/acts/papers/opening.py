@@ -10,11 +10,12 @@ from django.utils.translation import pgettext
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block
 from tequio.forum.acts.papers.counting import label_seats, name_seats, read_figures
-from tequio.forum.acts.papers.phrases import begin_sentence, find_day, say_hour
+from tequio.forum.acts.papers.phrases import begin_sentence, end_sentence, find_day, say_hour
 from tequio.forum.floor.models import Attendee, Step
 from tequio.forum.floor.queries import Floor
 from tequio.forum.floor.queries.recount import tell_changes
 from tequio.forum.floor.vocab import RECOUNTS, StepKind
+from tequio.forum.queries.wording import fill_wording, word_body
 from tequio.forum.sessions.models import Item, Session
 from tequio.kit.days import spell_day
 from tequio.kit.ordinal import write_ordinal
@@ -32,14 +33,12 @@ def tell_session(session: Session, declared: Step | None) -> list[Block]:
     if declared is None or declared.kind != StepKind.OPENING:
         return [facts]
     sentence = _(
-        "On %(day)s, in the place and manner stated, the members of the body “%(body)s” met to hold its %(ordinal)s "
+        "On %(day)s, in the place and manner stated, the members of the %(body)s met to hold its %(ordinal)s "
         "%(kind)s session, with this agenda."
     )
-    said = {"day": spell_day(find_day(session)), "body": session.body.name, "kind": session.get_kind_display().lower()}
-    return [
-        facts,
-        blocks.make_paragraph(sentence % (said | {"ordinal": write_ordinal(session.number, is_feminine=True)})),
-    ]
+    said = {"day": spell_day(find_day(session)), "kind": session.get_kind_display().lower()}
+    said |= {"body": word_body(session.body.name), "ordinal": write_ordinal(session.number, is_feminine=True)}
+    return [facts, blocks.make_paragraph(fill_wording(sentence, said, "body"))]
 
 
 def tell_agenda(items: Sequence[Item]) -> list[Block]:
@@ -65,7 +64,7 @@ def _find_present(steps: Sequence[Step], declared: Step) -> dict[Attendee, Step]
     return present
 
 
-def tell_quorum(session: Session, steps: Sequence[Step], declared: Step) -> list[Block]:
+def tell_quorum(session: Session, steps: Sequence[Step], declared: Step, basis: str = "") -> list[Block]:
     """Return the declaration that there was quorum, or none, with the list of who made it and who else was there."""
     frozen, labels, present = declared.frozen, label_seats(session), _find_present(steps, declared)
     figures = read_figures(frozen) | {"hour": say_hour(session, declared.when)}
@@ -78,6 +77,7 @@ def tell_quorum(session: Session, steps: Sequence[Step], declared: Step) -> list
         verdict = _("The session was opened %(hour)s with a wrong count: there was no quorum at that moment.")
         if declared.kind == StepKind.NOT_HELD:
             verdict = _("By a wrong count, it was declared %(hour)s that the session is not held. Nothing was agreed.")
+    rests = _("The quorum was counted on the basis of %(basis)s") % {"basis": end_sentence(basis)} if basis else ""
     by_key = {one.key: one for one in present}
     counted = {by_key[frozen["by"][seat]]: labels[seat] for seat in frozen["counted"]}
     others = [_describe_attendee(one, step) for one, step in present.items() if one not in counted]
@@ -85,7 +85,7 @@ def tell_quorum(session: Session, steps: Sequence[Step], declared: Step) -> list
     rows = [[seat, *_describe_attendee(one, present[one], with_institution=False)] for one, seat in counted.items()]
     return [
         blocks.make_heading(_("Attendance and quorum"), "quorum"),
-        blocks.make_paragraph(f"{roll} {verdict}" % figures),
+        blocks.make_paragraph(f"{f'{roll} {verdict}' % figures} {rests}".strip()),
         *blocks.split_paragraphs(declared.text, "quote"),
         *blocks.make_table([pgettext("act", "Seat"), *columns], rows, (4, 4, 6, 4, 2)),
         *blocks.make_note(_("Seats that were absent"), name_seats(session, set(labels) - set(frozen["filled"]))),

@@ -44,3 +44,8 @@ def name_attendee(one: Attendee) -> str:
 def begin_sentence(words: str) -> str:
     """Give words a capital, and leave the others as they are."""
     return words[:1].upper() + words[1:]
+
+
+def end_sentence(words: str) -> str:
+    """Give words a full stop, unless they have one."""
+    return words if words.endswith(".") else f"{words}."

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -11,6 +11,7 @@ from django.utils.translation import pgettext
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block
+from tequio.forum.acts.papers.officers import Officers, find_officers
 from tequio.forum.floor.models import Attendee
 from tequio.forum.floor.queries import Floor, read_floor
 from tequio.forum.floor.vocab import StepKind
@@ -21,12 +22,14 @@ from tequio.people.models import Office
 
 @dataclass(frozen=True)
 class Line:
-    """Who signs; `office` may do so in the platform."""
+    """Who signs; `office` may do so in the platform. The name of an `attendee` is corrected where it was written."""
 
     title: str
     institution: str
     name: str = ""
     office: Office | None = None
+    attendee: Attendee | None = field(default=None, compare=False)
+    holder: str = ""  # its public id
 
     @property
     def public_data(self) -> dict[str, str]:
@@ -54,14 +57,19 @@ def choose_signers(act: Act, floor: Floor) -> list[Attendee]:
     return [one for one in floor.attendees if act.sheet.get(one.key, one.key in usual)]
 
 
-def list_lines(act: Act, floor: Floor) -> list[Line]:
-    """Return the lines of a draft's sheet, in the order of the seats; where nobody came, that of the secretary."""
-    signers, body = choose_signers(act, floor), act.session.body
+def list_lines(act: Act, floor: Floor, officers: Officers | None = None) -> list[Line]:
+    """Return the lines of a draft's sheet, in the order of the seats. The secretary always has one."""
+    signers, body, officers = choose_signers(act, floor), act.session.body, officers or find_officers(act, floor)
+    if (secretary := officers.secretary) and not any(one.key == secretary.key for one in signers):
+        signers.append(secretary)
     holders = Holder.objects.select_related("seat", "office").in_bulk([one.holder_id for one in signers])
-    offices = {key: one.office for key, one in holders.items()}
     order = {key: (0, one.seat.order, one.seat_id) for key, one in holders.items()}
     signers.sort(key=lambda one: order.get(one.holder_id, (1, 0, 0)))
-    lines = [Line(one.title, one.institution, one.name, offices.get(one.holder_id)) for one in signers]
+    lines = []
+    for one in signers:
+        holder = holders.get(one.holder_id)
+        office = holder.office if holder else None if one.key else officers.office
+        lines.append(Line(one.title, one.institution, one.name, office, one, holder.public_id if holder else ""))
     return lines or [Line(_("Secretary of the session"), body.name, office=body.secretary)]
 
 
@@ -79,6 +87,7 @@ def write_sheet(heading: str, belongs: str, lines: Iterable[Mapping[str, str]]) 
     rows = [[one["name"], one["title"], one["institution"]] for one in lines]
     columns = [pgettext("act", "Name"), pgettext("act", "Post"), pgettext("act", "Institution")]
     (table,) = blocks.make_table(columns, rows, (3, 3, 3))
-    table |= {"kind": "sheet", "columns": [*table["columns"], pgettext("act", "Signature")]}
+    hand = pgettext("act", "Signature") if all(row[0] for row in rows) else pgettext("act", "Name and signature")
+    table |= {"kind": "sheet", "columns": [*table["columns"], hand]}
     table["widths"].append(3)
     return [blocks.make_heading(heading, blocks.SHEET), blocks.make_paragraph(belongs), table]

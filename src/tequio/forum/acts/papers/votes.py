@@ -21,7 +21,11 @@ from tequio.kit.event import json_value
 def say_result(vote: Vote) -> str:
     """Say how a vote ended, in words that follow "it was"."""
     if vote.casting:
-        return _("approved by the casting vote") if vote.is_approved else _("rejected by the casting vote")
+        if vote.is_approved:
+            return _("approved, after a tie, by the casting vote")
+        return _("rejected, after a tie, by the casting vote")
+    if vote.yes == vote.no > 0:
+        return _("a tie, so it was not approved")
     if vote.is_unanimous:
         return _("approved unanimously")
     return _("approved by a majority of votes") if vote.is_approved else _("rejected, for want of the votes required")

@@ -8,6 +8,7 @@ from tequio.forum.acts.queries.acts import (
     keep_originals,
     keeps_sheet,
     list_agenda,
+    list_approved_papers,
     list_duties,
     listed_acts,
     resolve_urns,

@@ -15,8 +15,9 @@ from tequio.forum import queries as bodies
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.queries.approval import find_approval
 from tequio.forum.acts.vocab import ENDED, ActKind
-from tequio.forum.floor.models import Agreement, Step
+from tequio.forum.floor.models import Agreement, Step, Vote
 from tequio.forum.floor.queries import Floor
+from tequio.forum.floor.vocab import VotePurpose, VoteResult
 from tequio.forum.models import Body
 from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.forum.sessions.vocab import SessionState
@@ -75,6 +76,20 @@ def complete_steps(floor: Floor) -> list[Step]:
         Prefetch("papers", Paper.objects.select_related("file", "letter__scan", "letter__jurisdiction")),
     )
     return steps
+
+
+def list_approved_papers(session: Session) -> list[Paper]:
+    """Return the papers of the points that a vote approved, where no agreement on the point chose its own annexes.
+
+    A nomination is proven by its letter, and not by the page that its point links.
+    """
+    approved = Vote.objects.filter(
+        item=OuterRef("item"), purpose=VotePurpose.MATTER, result=VoteResult.APPROVED, is_struck=False
+    )
+    chosen = Agreement.objects.standing().filter(item=OuterRef("item"), papers__isnull=False)
+    found = Paper.objects.filter(Exists(approved), ~Exists(chosen), session=session)
+    found = found.exclude(item__matter__startswith=record.urn("holder", ""), file=None, letter=None)
+    return list(found.select_related("file", "letter__scan", "letter__jurisdiction"))
 
 
 def list_duties(officer: Officer, at: datetime) -> list[Duty]:

@@ -1,14 +1,20 @@
-"""The act that an address names."""
+"""The act that an address names, and what its draft still lacks."""
 
 from __future__ import annotations
 
 from django.http import Http404
 from django.shortcuts import get_object_or_404
+from django.urls import reverse
+from django.utils.translation import gettext as _
 
 from tequio.forum.acts import policies, queries
 from tequio.forum.acts.models import Act
+from tequio.forum.acts.papers.assembly import Draft
+from tequio.forum.acts.papers.phrases import name_attendee
+from tequio.forum.acts.papers.sheet import Line
 from tequio.forum.sessions.models import Session
 from tequio.people.queries import Request
+from tequio.web.ways import Link
 
 
 def find_asked(request: Request, public_id: str) -> Act:
@@ -18,3 +24,26 @@ def find_asked(request: Request, public_id: str) -> Act:
     if not act.is_public and not policies.can_write_act(request.actor, act):
         raise Http404
     return act
+
+
+def list_gaps(act: Act, draft: Draft) -> list[Link]:
+    """Say what its signers would miss in a draft, each with the page on which it is filled in."""
+    blank = _("No name on the signature sheet: %(who)s")
+    gaps = [
+        Link(blank % {"who": name_attendee(one.attendee) if one.attendee else one.title}, _address_name(act, one))
+        for one in draft.lines
+        if not one.name
+    ]
+    if draft.officers.secretary is None:
+        gaps.insert(0, Link(_("The minutes do not say who was the secretary."), act.address("act_sheet")))
+    return gaps
+
+
+def _address_name(act: Act, line: Line) -> str:
+    if line.holder:
+        return reverse("forum:correct_holder", args=[act.jurisdiction.slug, line.holder])
+    return (
+        act.address("correct_guest", line.attendee.key)
+        if line.attendee and line.attendee.key
+        else act.address("act_sheet")
+    )

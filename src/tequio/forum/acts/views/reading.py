@@ -16,7 +16,7 @@ from tequio.forum.acts import policies
 from tequio.forum.acts.lists import ACTS
 from tequio.forum.acts.models import Act, Frozen
 from tequio.forum.acts.papers import assembly, binding, package, printing
-from tequio.forum.acts.views.asked import find_asked
+from tequio.forum.acts.views.asked import find_asked, list_gaps
 from tequio.forum.acts.vocab import MOST_PACKAGES, WHY_NOT, ActKind
 from tequio.people.queries import Request
 from tequio.record import queries as record
@@ -64,7 +64,7 @@ def download_pdf(request: Request, public_id: str, number: str = "") -> HttpResp
     """Hand over the PDF of an act or addendum as it was frozen; of a draft, one that says that it is a draft."""
     act = find_asked(request, public_id)
     if not act.is_public and not number:
-        made = printing.write_pdf(assembly.assemble_act(act).document, is_draft=True)
+        made = printing.write_act_pdf(act, assembly.assemble_act(act).document, is_draft=True)
         return answer_file("pdf", f"borrador-{public_id}", made, is_open=False)
     frozen, name = _find_frozen(act, number)
     if frozen.instrument is None:
@@ -126,5 +126,6 @@ def _describe_draft(request: Request, act: Act) -> dict[str, Any]:
         "document": draft.document,
         "approval": draft.approval,
         "unapproved": WHY_NOT.get(draft.approval.standing) if act.kind == ActKind.ACT else "",
+        "warnings": list_gaps(act, draft),
         "may_freeze": policies.can_freeze_act(request.actor, act),
     }

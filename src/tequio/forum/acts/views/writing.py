@@ -14,7 +14,7 @@ from django.views.decorators.http import require_POST
 from tequio.forum.acts import actions, forms, policies, queries
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import addenda, assembly, sheet
-from tequio.forum.acts.views.asked import find_asked
+from tequio.forum.acts.views.asked import find_asked, list_gaps
 from tequio.forum.acts.vocab import WHY_NOT, ActKind
 from tequio.forum.floor.queries import read_floor
 from tequio.kit.canonical import encode_document
@@ -33,16 +33,28 @@ def write_act(request: Request, public_id: str) -> HttpResponse:
     act = _find_draft(request, public_id)
     items = queries.list_agenda(act.session) if act.kind == ActKind.ACT else []
     form = forms.WordsForm(posted(request), act=act, items=items, is_approved=queries.find_approval(act).is_given)
+    lede = _(
+        "The minutes are built from what was noted in the session. Add only what is missing; every field is optional."
+    )
+    return _save_words(request, act, form, title=_("Add to the minutes"), lede=lede)
+
+
+@login_required
+def write_grounds(request: Request, public_id: str) -> HttpResponse:
+    """Say which articles a draft cites, and which approved papers it does not annex."""
+    act = _find_draft(request, public_id)
+    form = forms.GroundsForm(posted(request), act=act, items=(), is_approved=queries.find_approval(act).is_given)
+    return _save_words(request, act, form, title=_("Legal basis and annexes"))
+
+
+def _save_words(request: Request, act: Act, form: forms.WordsForm, **said: str) -> HttpResponse:
     if form.is_valid():
         with form.showing_refusals():
             actions.write_act(session=act.session, **form.arguments, actor=request.actor, at=now())
             messages.success(request, _("The draft was saved."))
             return redirect(act)
         form.show_other_words(queries.find_act(act.session))
-    lede = _(
-        "The minutes are built from what was noted in the session. Add only what is missing; every field is optional."
-    )
-    return page(request, "web/form.html", form=form, title=_("Add to the minutes"), lede=lede, back=_back_to(act))
+    return page(request, "web/form.html", form=form, back=_back_to(act), **said)
 
 
 @login_required
@@ -58,15 +70,15 @@ def restore_act(request: Request, public_id: str) -> HttpResponse:
 
 @login_required
 def adjust_sheet(request: Request, public_id: str) -> HttpResponse:
-    """Choose who signs."""
+    """Say who presided, who was the secretary, and who signs."""
     act = _find_draft(request, public_id)
     floor = read_floor(act.session)
     signers = [one.key for one in sheet.choose_signers(act, floor)]
     return answer_form(
         request,
-        forms.SheetForm(posted(request), came=floor.attendees, signers=signers),
+        forms.SheetForm(posted(request), came=floor.attendees, signers=signers, act=act, floor=floor),
         partial(actions.adjust_sheet, session=act.session),
-        title=_("Adjust the signature sheet"),
+        title=_("Presidency, secretary and signatures"),
         lede=_("As a rule, those who took part as members sign. This does not change the quorum list."),
         back=_back_to(act),
         done=_("The signature sheet was saved."),
@@ -83,7 +95,8 @@ def freeze_act(request: Request, public_id: str) -> HttpResponse:
         draft = assembly.assemble_act(act)
         if act.kind == ActKind.ACT and not draft.approval.is_given:
             require(no(WHY_NOT[draft.approval.standing]))
-        form.initial["seen"], warnings = encode_document(draft.document)[1], _list_consequences(draft)
+        form.initial["seen"] = encode_document(draft.document)[1]
+        warnings = [*list_gaps(act, draft), *_list_consequences(draft)]
     title = _("Publish the minutes for signing")
     return answer_form(
         request,

@@ -200,7 +200,8 @@ class VoteForm(NoteForm):
         if said.get("purpose") == VotePurpose.OTHER and not said.get("question"):
             self.add_error("question", _("Write what is voted: that it is postponed, say."))
         elif item := said.get("on") or self.board.item:
-            if is_approvable(item.matter) and said.get("question") and not said.get("purpose"):
+            has_effect = is_approvable(item.matter) or self.board.find_nominee(item)
+            if has_effect and said.get("question") and not said.get("purpose"):
                 self.add_error("purpose", _("Say whether it approves the matter, or postpones, rejects or returns it."))
             of_act = item.kind == ItemKind.ACT or ":act:" in item.matter
             usual = VotePurpose.ACT if of_act else VotePurpose.AGENDA if item.kind == ItemKind.AGENDA else ""

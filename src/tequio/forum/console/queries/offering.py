@@ -87,4 +87,5 @@ def _describe_step(step: Step, holders: dict[int, str], votes: dict[int, Vote]) 
     said |= {"isRemote": step.is_remote, "sits": step.is_accredited}
     if vote:
         said |= {"vote": vote.key, "question": vote.question, "method": vote.method, "approves": vote.is_approved}
+        said["purpose"] = vote.purpose
     return {name: value for name, value in said.items() if value}

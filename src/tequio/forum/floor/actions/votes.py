@@ -11,9 +11,11 @@ from django.utils.translation import gettext as _
 
 from tequio.forum.floor import events, verdict
 from tequio.forum.floor.actions._log import Pen, take_pen, take_words
+from tequio.forum.floor.actions.presence import accredit_substitute
 from tequio.forum.floor.models import Step, Vote
 from tequio.forum.floor.policies import can_run_session
-from tequio.forum.floor.vocab import Ballot, StepKind, VoteMethod, VotePurpose, VoteResult
+from tequio.forum.floor.vocab import ACCREDITS, LONGEST_KEY, Ballot, StepKind, VoteMethod, VotePurpose, VoteResult
+from tequio.forum.queries import waiting_holders
 from tequio.forum.sessions.models import Item, Session
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.actor import Actor
@@ -60,7 +62,7 @@ def close_vote(
     actor: Actor,
     at: datetime,
 ) -> Step:
-    """Count a vote, once, and freeze who counted.
+    """Count a vote, once, and freeze who counted. One that approves the nomination of a substitute accredits her.
 
     `ballots` has what each seat said, by its public id; `totals` how many said each thing. One that was opened as
     unanimous takes ballots too, if it turns out otherwise. `seen` has the seats that the secretary saw voting: if
@@ -77,6 +79,7 @@ def close_vote(
     _judge_vote(vote, pen.floor.rules, quorum, casting)
     step, fact = _freeze_result(pen, vote, quorum)
     record(fact, actor=actor, at=at)
+    _accredit_nominee(pen, vote, actor)
     return step
 
 
@@ -106,6 +109,7 @@ def vote_unanimously(
     _judge_vote(vote, pen.floor.rules, quorum, "")
     step, fact = _freeze_result(pen, vote, quorum)
     record(fact, actor=actor, at=at)
+    _accredit_nominee(pen, vote, actor)
     return step
 
 
@@ -130,6 +134,17 @@ def _freeze_result(pen: Pen, vote: Vote, quorum: verdict.Quorum) -> tuple[Step, 
     said = {name: getattr(vote, name) for name in ("method", "yes", "no", "abstain", "casting", "result")}
     said |= {"question": hash_text(vote.question), "ballots": encode_document(vote.ballots)[1]}
     return step, events.VoteClosed(**pen.names, vote=vote.urn, present=quorum.present, needed=quorum.needed, **said)
+
+
+def _accredit_nominee(pen: Pen, vote: Vote, actor: Actor) -> None:
+    if not (vote.is_approved and vote.purpose == VotePurpose.MATTER and vote.item and ":holder:" in vote.item.matter):
+        return
+    key = vote.key[: LONGEST_KEY - len(ACCREDITS)] + ACCREDITS
+    for holder in waiting_holders(pen.session.body):
+        if holder.urn == vote.item.matter:
+            accredit_substitute(
+                holder=holder, vote=vote, session=pen.session, key=key, when=pen.when, actor=actor, at=pen.at
+            )
 
 
 def _check_voters(pen: Pen, vote: Vote, seen: Collection[str] | None) -> verdict.Quorum:

@@ -6,13 +6,13 @@ from collections.abc import Mapping, Sequence
 from datetime import datetime
 from typing import Any
 
-from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from tequio.forum.floor.models import Step, Vote
 from tequio.forum.floor.queries import Floor, label_every_seat
 from tequio.forum.floor.vocab import RECOUNTS, Ballot, Fate, StepKind
 from tequio.forum.models import Body
+from tequio.forum.queries.wording import quote_sentences
 from tequio.forum.sessions.models import Session
 from tequio.forum.sessions.queries import Matter
 from tequio.forum.sessions.vocab import SessionState
@@ -39,7 +39,7 @@ def list_moments(floor: Floor) -> list[Step]:
 def name_moment(step: Step) -> str:
     """Name a step at which the seats are counted."""
     if step.vote:
-        return _("The vote on «%(question)s»") % {"question": _shorten(step.vote.question)}
+        return _("The vote on «%(question)s»") % {"question": quote_sentences(step.vote.question)}
     names = {
         StepKind.RESUMPTION: _("The resumption"),
         StepKind.SUCCESSION: _("The passing of a seat"),
@@ -81,7 +81,7 @@ def list_annulled(body: Body, _at: datetime) -> list[Matter]:
     text = _("New vote on «%(question)s», which a correction annulled")
     # A matter that came from elsewhere, and an act, return by themselves.
     return [
-        Matter(one.urn, text % {"question": _shorten(one.question)})
+        Matter(one.urn, text % {"question": quote_sentences(one.question)})
         for one in found
         if one.urn not in again and one.purpose not in ("agenda", "act") and not (one.item and one.item.matter)
     ]
@@ -97,10 +97,6 @@ def is_on_frozen_act(vote: Vote) -> bool:
 
 def _is_annulled(change: Mapping[str, Any]) -> bool:
     return change["fate"] in (Fate.NO_QUORUM, Fate.OVERTURNED, Fate.UNSURE)
-
-
-def _shorten(words: str) -> str:
-    return Truncator(words).words(30, truncate="…")
 
 
 def _tell_change(steps: Mapping[int, Step], step: Step, change: Mapping[str, Any]) -> str:

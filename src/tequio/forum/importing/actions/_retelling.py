@@ -32,10 +32,11 @@ from tequio.forum.importing.actions._naming import (
 from tequio.forum.importing.models import BroughtAct
 from tequio.forum.importing.vocab import Outcome
 from tequio.forum.models import Holder
+from tequio.forum.queries.wording import quote_sentences
 from tequio.forum.sessions import actions as sessions
 from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.forum.sessions.vocab import ItemKind
-from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE
+from tequio.forum.vocab import LONGEST_TITLE
 from tequio.kit.policy import Refused
 from tequio.paper.text import flat
 from tequio.web.printouts import find_printout
@@ -180,7 +181,7 @@ class Retelling:
         vote = None
         if row["outcome"] != Outcome.INFORMATIVE:
             purpose = VotePurpose.AGENDA if item and item.kind == ItemKind.AGENDA else VotePurpose.MATTER
-            vote = self._count_vote(shorten(row["text"], LONGEST_LINE, placeholder="…"), purpose, item, row)
+            vote = self._count_vote(quote_sentences(row["text"]), purpose, item, row)
             if vote.is_approved == (row["outcome"] == Outcome.REJECTED):
                 words = _("By the rule of this body these votes give the opposite result: “%(rule)s”.")
                 raise Refused("outcome", words % {"rule": self.brought.body.get_majority_display()})

@@ -135,7 +135,7 @@ def read_waiting(session: Session) -> list[queries.Matter]:
 
 def append_matter(session: Session, matter: queries.Matter, point: Item | None) -> Item:
     """Write the item of something that waited, with its page as a paper."""
-    said = {"text": matter.text[:LONGEST_ITEM], "presenter": matter.presenter[:LONGEST_TITLE], "matter": matter.urn}
+    said = {"text": matter.text, "presenter": matter.presenter[:LONGEST_TITLE], "matter": matter.urn}
     item = append_item(session, point, **said)
     if matter.url:
         title = (matter.title or matter.text)[:LONGEST_TITLE]

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Collection, Mapping
 from datetime import datetime
 from typing import Any
 
@@ -18,7 +18,7 @@ from tequio.forum.sessions.actions import _writing as writing
 from tequio.forum.sessions.actions._letters import mail_call
 from tequio.forum.sessions.actions._writing import _state_change
 from tequio.forum.sessions.models import Item, Paper, Session
-from tequio.forum.sessions.vocab import COLUMNS, LONGEST_ITEM, MOST_ITEMS, SKELETON, Change
+from tequio.forum.sessions.vocab import COLUMNS, LONGEST_ITEM, MOST_ITEMS, SKELETON, Change, ItemKind
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
@@ -32,26 +32,26 @@ def draft_session(
     values: Mapping[str, Any],
     with_skeleton: bool = True,
     with_waiting: bool = True,
+    like: Session | None = None,
+    repeated: Collection[str] = (),
     actor: Actor,
     at: datetime,
 ) -> Session:
     """Write down a session, private until it is called, with the points of every agenda and what waits for it.
 
     `values` are of vocab.COLUMNS; without a number it gets the next. Nothing waits for a session of the past.
+    With `like`, it has the usual points as that session worded them, and its items whose public ids are `repeated`.
     """
     require(can_change_body(actor, body))
     session = Session(body=body, changed_at=at)
     writing.fill_session(session, values)
     session.save()
-    with translation.override(settings.LANGUAGE_CODE):
-        points = [
-            Item(session=session, order=order, kind=kind, text=str(text))
-            for order, (kind, text) in enumerate(SKELETON.items(), start=1)
-        ]
-    by_kind = {one.kind: one for one in Item.objects.bulk_create(points if with_skeleton else [])}
+    standing = queries.read_standing_agenda(like) if like and like.body_id == body.pk else []
+    points = _repeat_items(session, None, standing, repeated) or (_write_skeleton(session) if with_skeleton else [])
+    by_kind = {one.kind: one for one in points}
     if with_skeleton and with_waiting and session.starts_at > at:
         for matter in writing.read_waiting(session)[:MOST_ITEMS]:
-            writing.append_matter(session, matter, by_kind[matter.under])
+            writing.append_matter(session, matter, by_kind.get(matter.under) or by_kind.get(ItemKind.GENERAL))
     audit(events.SessionDrafted(**writing.name_session(session)), actor=actor, at=at)
     return session
 
@@ -110,6 +110,25 @@ def change_session(
     if session.is_public:
         mail_call(session, at)
     return session
+
+
+def _write_skeleton(session: Session) -> list[Item]:
+    with translation.override(settings.LANGUAGE_CODE):
+        points = [
+            Item(session=session, order=order, kind=kind, text=str(text))
+            for order, (kind, text) in enumerate(SKELETON.items(), start=1)
+        ]
+    return Item.objects.bulk_create(points)
+
+
+def _repeat_items(session: Session, parent: Item | None, items: list[Item], repeated: Collection[str]) -> list[Item]:
+    made: list[Item] = []
+    for item in items:
+        if item.kind != ItemKind.OTHER or any(one.public_id in repeated for one in (item, *item.subitems)):
+            said = {name: getattr(item, name) for name in ("kind", "text", "presenter")}
+            made.append(Item.objects.create(session=session, parent=parent, order=len(made) + 1, **said))
+            _repeat_items(session, made[-1], item.subitems, repeated)
+    return made
 
 
 def _keep_ordinal(values: Mapping[str, Any]) -> dict[str, Any]:

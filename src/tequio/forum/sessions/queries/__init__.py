@@ -7,6 +7,7 @@ from tequio.forum.sessions.queries.agenda import (
     is_referred_to,
     keep_referred_to,
     read_agenda,
+    read_standing_agenda,
     waiting_matters,
 )
 from tequio.forum.sessions.queries.citing import read_cite

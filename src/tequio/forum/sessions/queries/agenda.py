@@ -12,7 +12,7 @@ from django.db.models import Exists, ForeignObjectRel, OuterRef, Q, QuerySet
 from tequio.forum.models import Body
 from tequio.forum.sessions.models import Amendment, Item, Paper, Session
 from tequio.forum.sessions.queries.citing import read_cite
-from tequio.forum.sessions.vocab import ItemKind
+from tequio.forum.sessions.vocab import FIXED, ItemKind
 from tequio.kit.slot import Slot
 
 
@@ -52,6 +52,21 @@ def read_agenda(session: Session) -> tuple[list[Item], list[Paper]]:
     for paper in session.papers.select_related("file__public_copy", "letter__jurisdiction"):
         (items[paper.item_id].documents if paper.item_id else loose).append(paper)
     return points, loose
+
+
+def read_standing_agenda(session: Session) -> list[Item]:
+    """Return the points that another session may repeat, with their `subitems`: not what came for one occasion.
+
+    There are none of an agenda that lacks a point which every agenda has.
+    """
+    items = list(session.items.filter(is_withdrawn=False, matter=""))
+    by_key = {one.pk: one for one in items}
+    for item in items:
+        item.subitems = [one for one in items if one.parent_id == item.pk]
+        if item.parent_id in by_key:
+            item.parent = by_key[item.parent_id]
+    points = [one for one in items if one.parent_id is None]
+    return points if {one.kind for one in points}.issuperset(FIXED) else []
 
 
 def find_item(session: Session, cite: str) -> Item | None:

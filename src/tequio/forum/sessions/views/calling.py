@@ -16,8 +16,9 @@ from django.views.decorators.http import require_POST
 from tequio.forum.policies import can_change_body
 from tequio.forum.queries import find_body
 from tequio.forum.sessions import actions, policies, queries
-from tequio.forum.sessions.forms import CallForm, SessionForm
+from tequio.forum.sessions.forms import CallForm, CopyForm, SessionForm
 from tequio.forum.sessions.models import Session
+from tequio.forum.sessions.vocab import SessionState
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -43,15 +44,18 @@ PAGES = WorkflowPages(actions.WORKFLOW, queries.find_session, "body", _word_step
 
 @login_required
 def draft_session(request: Request, public_id: str) -> HttpResponse:
-    """Write down a session of a body."""
+    """Write down a session of a body; with `?copiar`, one that begins as its last did."""
     body = find_body(request, public_id)
     require(can_change_body(request.actor, body))
+    like = body.sessions.exclude(state=SessionState.DRAFT).first() if "copiar" in request.GET else None
+    copied = _("It has the place, the hour and the standing agenda of the %(session)s. Choose its day.")
+    lede = _("First when and where; then its agenda. Nobody is told until you send the call.")
     return answer_form(
         request,
-        SessionForm(posted(request), body=body),
+        CopyForm(posted(request), body=body, like=like) if like else SessionForm(posted(request), body=body),
         partial(actions.draft_session, body=body),
         title=_("Prepare a session"),
-        lede=_("First when and where; then its agenda. Nobody is told until you send the call."),
+        lede=copied % {"session": like} if like else lede,
         button=_("Go on to the agenda"),
         back=Link(body, body.get_absolute_url()),
         then=lambda made: redirect(made.address("agenda")),
