@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from types import SimpleNamespace
+from typing import Any
 
 import pytest
 from django.test import Client
@@ -21,6 +22,21 @@ pytestmark = [pytest.mark.slow, pytest.mark.django_db]
 NO_ENTRY = {"buscar", "compartir", "tarjeta"}
 NO_SECTION = NO_ENTRY | {"organizaciones/registrar/enviado", "organizaciones/enlace", "continuidad"}
 EVERY_TOWN = "cobertura"  # has a row for each municipality, reached or not
+# The routes of the lists that have no button, by why an official does not begin their rows.
+NOT_BEGUN = {
+    "the public sends them": "propuestas proyectos-del-nucleo postulaciones manifestaciones trabajos-del-laboratorio",
+    "they come of a session": "acuerdos seguimiento-de-acuerdos votaciones asistencia",
+    "they are a step of another thing, on its page": (
+        "versiones-de-datos revisiones-de-datos encuentros/mesas recomendaciones dictamenes firmas vistos-buenos"
+    ),
+    "they show another list's rows": (
+        "datos/atrasados inventario-por-institucion tasas-de-respuesta sin-respuesta sujetos-obligados replicas-locales"
+    ),
+    "there is one for each municipality": EVERY_TOWN,
+    "they are read from other sites": (
+        "observatorio/compromisos observatorio/replicas observatorio/cambios observatorio/datos"
+    ),
+}
 
 
 def list_links(url: str, within: str = "") -> set[str]:
@@ -113,11 +129,59 @@ def test_the_desk_offers_only_what_opens(role: str, standing: SimpleNamespace, c
         client.force_login(user)
 
     desk = client.get("/escritorio/", follow=True)
-    offered = html.fromstring(desk.content).xpath("//*[@id='tasks']//a/@href")
+    offered = html.fromstring(desk.content).xpath("//*[@id='tasks']//li/a/@href")
 
     assert (len(offered) > 40) == (role in ("coordination", "foreign"))
     assert len(offered) == len(set(offered))
     nobody(one for one in offered if client.get(one, follow=True).status_code != 200)
+
+
+@pytest.mark.parametrize("role", ["liaison", "civil_society", "monitoring", "coordination"])
+def test_the_menu_of_tasks_costs_no_query(role: str, standing: SimpleNamespace, django_assert_num_queries: Any) -> None:
+    actor = getattr(standing, role)
+    place = actor.office.institution.jurisdiction
+
+    with django_assert_num_queries(0):
+        assert navigation.group_tasks(actor, place, by_role=True)
+
+
+def test_the_menu_of_tasks_stands_on_every_page_of_ones_own_place(standing: SimpleNamespace, client: Client) -> None:
+    def list_tasks(url: str) -> list[str]:
+        return html.fromstring(client.get(url).content).xpath("//*[@id='tasks']//li/a/@href")
+
+    assert not list_tasks("/nl/")
+    client.force_login(user_of(standing, "coordination"))
+    offered = list_tasks("/escritorio/")
+    assert offered
+    nobody(one for one in ("/nl/", "/nl/sesiones/", "/nl/ajustes/", "/mi-cuenta/") if list_tasks(one) != offered)
+    client.force_login(user_of(standing, "foreign"))
+    assert not list_tasks("/nl/")
+    assert 'href="/escritorio/"' in client.get("/nl/").text
+
+
+def test_every_list_has_the_button_that_begins_its_thing(standing: SimpleNamespace, client: Client) -> None:
+    client.force_login(user_of(standing, "coordination"))
+    place, bare, lists = standing.jurisdiction, set(), 0
+    for section in navigation.list_all_sections():
+        answer = client.get(section.locate(place))
+        if "listing" in answer.context:
+            lists += 1
+            if not html.fromstring(answer.content).xpath("//main//*[@class='buttons']/a[@class='btn']"):
+                bare.add(section.route)
+
+    assert lists > 70
+    assert bare == {route for routes in NOT_BEGUN.values() for route in routes.split()}
+
+
+@pytest.mark.parametrize(("role", "may"), [("liaison", True), ("other_liaison", False)])
+def test_a_bodys_secretary_calls_a_session_from_the_desk_and_the_list(
+    role: str, may: bool, standing: SimpleNamespace, client: Client
+) -> None:
+    client.force_login(user_of(standing, role))
+
+    offered = ['href="/nl/sesiones/nueva/"' in client.get(one).text for one in ("/escritorio/", "/nl/sesiones/")]
+
+    assert offered == [may, may]
 
 
 def test_officials_also_find_the_empty_sections(standing: SimpleNamespace, client: Client) -> None:

@@ -23,7 +23,7 @@ def test_an_act_in_word_becomes_a_public_session(live_server: Any, visit: Visit,
     board = worlds.secretariat(world, clock.now() - timedelta(days=7300), seats=6)
     cookies = {name: one.value for name, one in browser(world.coordination).cookies.items()}
     page = visit(board.body.get_absolute_url(), cookies=cookies, look=both_widths)
-    page.click("text=Importar un acta")
+    page.click("main >> text=Importar un acta")
 
     def bring(name: str, data: bytes) -> None:
         page.set_input_files("[name=document]", {"name": name, "mimeType": "application/octet-stream", "buffer": data})

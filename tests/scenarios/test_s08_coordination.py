@@ -89,7 +89,7 @@ def write_roadmap(desk: Page) -> None:
 
 
 def plan_turns(desk: Page) -> None:
-    desk.click("text=Planear los turnos")
+    desk.click("main >> text=Planear los turnos")
     for name in ("Secretaría de Participación", "INFO NL"):
         desk.get_by_role("checkbox", name=name).check()
     desk.fill("[name=starts_on]", "2023-01-01")

@@ -14,5 +14,12 @@ SECTIONS = (
     Section.of_list(MenuEntry.GOVERNANCE, INSTRUMENTS),
 )
 TASKS = (
-    Task(MenuEntry.GOVERNANCE, _("Register and write official letters"), "formalities:register", can_register_letters),
+    Task(
+        MenuEntry.GOVERNANCE,
+        _("Write a letter"),
+        "formalities:stationery",
+        can_register_letters,
+        lists=(LETTERS.route,),
+    ),
+    Task(MenuEntry.GOVERNANCE, _("Register and follow official letters"), "formalities:register", can_register_letters),
 )

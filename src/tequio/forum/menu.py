@@ -14,6 +14,8 @@ from tequio.forum.ledger.lists import ATTENDANCE
 from tequio.forum.lists import BODIES, COMMISSIONS, MEMBERS
 from tequio.forum.rotation.lists import ROTATIONS
 from tequio.forum.sessions.lists import SESSIONS
+from tequio.forum.vocab import BODY_TASKS
+from tequio.web.lists import PublicList
 from tequio.web.navigation import MenuEntry, Section, Task, has_rows
 
 SECTIONS = (
@@ -46,4 +48,21 @@ SECTIONS = (
         rank=7,
     ),
 )
-TASKS = (Task(MenuEntry.GOVERNANCE, _("Call a session"), "forum:bodies", policies.can_found_body),)
+
+
+def _make_task(step: str, listing: PublicList, rank: int = 6, entry: MenuEntry = MenuEntry.GOVERNANCE) -> Task:
+    """Describe what is begun for a body, with the list that has its button."""
+    may, surely = policies.can_keep_some_body, policies.can_found_body
+    return Task(entry, BODY_TASKS[step], f"forum:choose_to_{step}", may, (listing.route,), rank, surely)
+
+
+TASKS = (
+    _make_task("draft_session", SESSIONS, rank=1),
+    _make_task("import_acts", ACTS),
+    _make_task("add_seat", MEMBERS),
+    _make_task("found_commission", COMMISSIONS),
+    _make_task("draft_charter", CHARTERS),
+    _make_task("open_reform", REFORMS),
+    _make_task("plan_rotation", ROTATIONS),
+    _make_task("draft_appeal", APPEALS, entry=MenuEntry.PARTICIPATION),
+)

@@ -21,6 +21,13 @@ def can_keep_body(actor: Actor, body: Body) -> Decision:
     return no(_("Only the secretary of this body, its presidency and the coordination can do that."))
 
 
+def can_keep_some_body(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
+    """Begin something for a body: whoever keeps one there, or may add the first."""
+    if can_found_body(actor, jurisdiction) or queries.bodies_kept(actor, jurisdiction).exists():
+        return YES
+    return no(_("Only the secretary of a body, its presidency and the coordination can do that."))
+
+
 def can_found_body(actor: Actor, jurisdiction: Jurisdiction) -> Decision:
     """Write down a new body: coordination and facilitation of the place."""
     if isinstance(actor, System) or queries.keeps_place(actor, jurisdiction.pk):

@@ -16,7 +16,7 @@ from tequio.forum.lists import BODIES, COMMISSIONS, MEMBERS
 from tequio.forum.rotation import urls as rotation
 from tequio.forum.sessions import urls as sessions
 from tequio.forum.standards import urls as standards
-from tequio.forum.views import bodies, seats
+from tequio.forum.views import bodies, choosing, seats
 from tequio.kit.ids import PUBLIC_ID
 from tequio.web.views.lists import addresses_of
 
@@ -26,7 +26,21 @@ _BODY, _COMMISSION, _SEAT, _HOLDER = (
     for word in ("organos", "comisiones", "asientos", "integrantes")
 )
 
+_CHOOSING = {
+    "draft_session": "sesiones/nueva",
+    "import_acts": "importar-actas",
+    "add_seat": "asientos/nuevo",
+    "found_commission": "comisiones/nueva",
+    "draft_charter": "lineamientos/nuevos",
+    "open_reform": "reformas/nueva",
+    "plan_rotation": "turnos/nuevos",
+    "draft_appeal": "sumarse/nueva",
+}
 urlpatterns: list[URLPattern] = [
+    *(
+        path(f"<slug:jurisdiction>/{route}/", choosing.choose_body, {"step": step}, name=f"choose_to_{step}")
+        for step, route in _CHOOSING.items()
+    ),
     *addresses_of(BODIES),
     *addresses_of(COMMISSIONS),
     *addresses_of(MEMBERS),

@@ -97,3 +97,15 @@ TERM_WARNING_DAYS = 60  # R079: so long before a term ends, it stands on the des
 LONGEST_TITLE, LONGEST_LINE, LONGEST_TEXT = 250, 500, 20_000
 # The roles that keep every body of their place.
 KEEPERS = ("coordination", "facilitation")
+
+# What is begun for a body, by the name of its address.
+BODY_TASKS = {
+    "draft_session": _("Call a session"),
+    "import_acts": _("Import minutes"),
+    "add_seat": _("Add a seat"),
+    "found_commission": _("Add a commission"),
+    "draft_charter": _("Write a body's rules"),
+    "open_reform": _("Begin a reform"),
+    "plan_rotation": _("Plan a body's turns"),
+    "draft_appeal": _("Call on civil society"),
+}

@@ -13,12 +13,16 @@ from tequio.kit.month import end_of
 
 @dataclass(frozen=True)
 class Aspect:
-    """A card "title: sentence" of a plan's or a commitment's page; `is_urgent` where somebody waits."""
+    """A card "title: sentence" of a plan's or a commitment's page; `is_urgent` where somebody waits.
+
+    A plan's page folds those that are neither urgent nor `is_unfolded`.
+    """
 
     title: Any
     sentence: Any
     url: str
     is_urgent: bool = False
+    is_unfolded: bool = False
 
 
 @dataclass(frozen=True)

@@ -41,4 +41,6 @@ SECTIONS = (
         rank=3,
     ),
 )
-TASKS = (Task(MenuEntry.RESULTS, _("Choose what the observatory reads"), "observatory:sites", SITES.buttons[0].may),)
+TASKS = (
+    Task(MenuEntry.RESULTS, _("Choose what the observatory reads"), "observatory:sites", SITES.buttons[0].may, rank=6),
+)

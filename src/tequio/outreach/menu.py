@@ -15,6 +15,7 @@ from tequio.outreach.inbox.lists import REPLIES
 from tequio.outreach.inbox.policies import can_work_inbox
 from tequio.outreach.media.lists import APPEARANCES
 from tequio.outreach.social.lists import SOCIAL_REPORTS
+from tequio.people.policies import coordinates
 from tequio.web.navigation import MenuEntry, Section, Task, has_rows
 
 _LISTS = (HANDLES, BULLETINS, LAUNCHES, OUTINGS, COVERAGE, HANDOUTS, APPEARANCES, SOCIAL_REPORTS, REPLIES, CAMPAIGNS)
@@ -30,5 +31,12 @@ OUTREACH = Section(
 SECTIONS = (OUTREACH,)
 TASKS = (
     Task(MenuEntry.RESULTS, _("Plan and publish outreach"), "outreach:front", policies.can_keep_outreach),
-    Task(MenuEntry.PARTICIPATION, _("Answer messages from social networks"), "outreach:inbox", can_work_inbox),
+    Task(
+        MenuEntry.PARTICIPATION,
+        _("Answer messages from social networks"),
+        "outreach:inbox",
+        can_work_inbox,
+        rank=3,
+        surely=coordinates,
+    ),
 )

@@ -55,12 +55,14 @@ SECTIONS = (
     ),
 )
 TASKS = (
-    Task(MenuEntry.ADMINISTRATION, _("Invite somebody"), "people:people", policies.can_grant_office),
+    Task(MenuEntry.ADMINISTRATION, _("Invite somebody"), "people:invite", policies.can_grant_office, rank=1),
+    Task(MenuEntry.ADMINISTRATION, _("See who holds which role"), "people:people", policies.can_see_people, rank=1),
     Task(
         MenuEntry.ADMINISTRATION,
         _("Change the name, the calendar and the rules"),
         "people:settings",
         policies.can_change_jurisdiction,
+        rank=2,
     ),
     Task(MenuEntry.ADMINISTRATION, _("Publish the privacy notice"), "people:write_privacy_notice", can_publish_notice),
     Task(
@@ -75,6 +77,7 @@ TASKS = (
         _("Switch parts of the site on or off"),
         "people:choose_parts",
         policies.can_change_jurisdiction,
+        rank=2,
     ),
     Task(
         MenuEntry.ADMINISTRATION,
@@ -87,11 +90,13 @@ TASKS = (
         _("Review the organisations that registered"),
         "people:organisations_waiting",
         policies.can_moderate_organisations,
+        rank=5,
     ),
     Task(
         MenuEntry.PARTICIPATION,
         _("Open the directory of neighbourhood leaders"),
         "people:leaders",
         policies.can_open_leaders,
+        rank=8,
     ),
 )

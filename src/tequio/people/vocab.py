@@ -242,6 +242,17 @@ DEFAULT_ROLES = (
     (LEGAL, "Área jurídica", "Legal office", True),
 )
 
+# What each of them is for, as whoever chooses one reads it.
+ROLE_PURPOSES = {
+    COORDINATION: _("Runs the plan and this site: publishes, reviews evidence, invites people and sets the rules."),
+    LIAISON: _("Reports on their institution's milestones, hands in the evidence and publishes its data."),
+    CIVIL_SOCIETY: _("Follows the plan from outside the government: assesses commitments and can review evidence."),
+    MONITORING: _("Oversees the plan, as a comptroller does: assesses commitments and can review evidence."),
+    CITIZEN: _("Takes part in their own name, for example as a member of a body. Asking or commenting needs no role."),
+    FACILITATION: _("Calls and runs sessions, events and workshops. Does not review evidence."),
+    LEGAL: _("Decides what may be published during an electoral period, and publishes the privacy notice."),
+}
+
 # Who may open the directory of neighbourhood leaders (R090), by name of role.
 LEADER_READERS = (COORDINATION, FACILITATION)
 

@@ -19,7 +19,7 @@ from tequio.files.vocab import CREDIT_LENGTH, PICTURES, TITLE_LENGTH, Consent
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold
 from tequio.portal import queries
-from tequio.portal.queries.desk import OLD
+from tequio.portal.queries.desk import COUNTED, GROUPS, OLD_DAYS
 from tequio.portal.states import name_state
 from tequio.portal.vocab import COVER_BYTES
 from tequio.web.fields import NumberField
@@ -35,6 +35,11 @@ class DutySearch(forms.Form):
     q = forms.CharField(label=_("Search"), required=False, max_length=120)
     kind = forms.ChoiceField(label=_("What it is"), required=False)
     about = forms.ChoiceField(label=_("Commitment"), required=False)
+    when = forms.ChoiceField(
+        label=_("How urgent it is"),
+        choices=[("", _("Everything")), *((code, GROUPS[code]) for code in COUNTED)],
+        required=False,
+    )
     old = forms.BooleanField(label=_("Overdue for over a month"), required=False)
 
     def __init__(self, data: Any, *, desk: queries.Desk) -> None:
@@ -57,7 +62,8 @@ class DutySearch(forms.Form):
             line
             for line in lines
             if asked.get("kind", "") in ("", line.duty.kind)
-            and (line.group == OLD or not asked.get("old"))
+            and asked.get("when", "") in {"", *line.counted_in}
+            and (line.days_late > OLD_DAYS or not asked.get("old"))
             and asked.get("about", "") in ("", str(line.duty.about))
             and all(word in fold(f"{line.duty.what} {line.duty.about}") for word in words)
         ]

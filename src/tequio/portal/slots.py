@@ -2,10 +2,12 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
 from django.http import HttpRequest
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from tequio.catalogue.erasure.queries import quoting_tables
 from tequio.files import queries as files
@@ -13,8 +15,11 @@ from tequio.jobs import queries as jobs
 from tequio.kit import finding
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries, in_files
+from tequio.kit.part import list_off
 from tequio.kit.route import address_of
 from tequio.kit.urn import parse
+from tequio.people.models import Jurisdiction
+from tequio.people.policies import can_change_jurisdiction
 from tequio.people.queries import Officer
 from tequio.portal import dataset, delays, index
 from tequio.portal.dataset import PLACES
@@ -25,7 +30,8 @@ from tequio.portal.queries.findable import findable_places
 from tequio.portal.queries.tour import has_town, list_real_places
 from tequio.portal.vocab import DEMO_RETOLD, DEMO_TOWN
 from tequio.web import large, page, process
-from tequio.web.navigation import MAIN_ENTRIES, SITE, MenuEntry, find_entry
+from tequio.web.navigation import MAIN_ENTRIES, SITE, MenuEntry, find_entry, group_tasks
+from tequio.web.ways import Link
 
 
 def fill() -> None:
@@ -42,6 +48,7 @@ def fill() -> None:
     jobs.chores.add(dataset.Sweeper().sweep_downloads)
     page.menu.add(menu)
     page.header.add(describe_header)
+    page.header.add(describe_tasks)
     page.header.add(describe_demo)
     page.footer.add(footer)
     dictionaries.add(lambda: [*delays.FIELDS, *delays.STEP_FIELDS])
@@ -69,8 +76,8 @@ def describe_header(request: HttpRequest) -> dict[str, Any]:
     if getattr(place, "has_others", False):
         everywhere = entry.locate() + "#places" if entry in MAIN_ENTRIES[1:] else "/"
         links.append((_("Other states and municipalities"), everywhere))
-    if isinstance(actor, Officer):
-        links += [(_("My to-do list"), desk := address_of("portal:desk")), (_("What you can do"), f"{desk}#tasks")]
+    if isinstance(actor, Officer) and not _find_own_place(request):
+        links.append((_("My to-do list"), address_of("portal:desk")))
     if getattr(actor, "user", None) is not None:
         links.append((_("My account"), address_of("people:account")))
     else:
@@ -84,6 +91,32 @@ def describe_header(request: HttpRequest) -> dict[str, Any]:
         "search": "" if has_search else search,
         "links": links,
     }
+
+
+def describe_tasks(request: Any) -> dict[str, Any]:
+    """Give an official her menu, on every page but those of other places. Only the desk spends queries on it."""
+    if not (place := _find_own_place(request)):
+        return {}
+    desk, parts = address_of("portal:desk"), None
+    if (off := len(list_off(place.unused_parts))) and can_change_jurisdiction(request.actor, place):
+        said = ngettext(
+            "%(n)s part of the site is switched off: see what it is for",
+            "%(n)s parts of the site are switched off: see what they are for",
+            off,
+        )
+        parts = Link(said % {"n": off}, address_of("people:choose_parts", place.slug))
+    tasks = partial(group_tasks, request.actor, place, by_role=request.path != desk)  # the template calls it
+    return {"desk": desk, "tasks": tasks, "parts": parts}
+
+
+def _find_own_place(request: HttpRequest) -> Jurisdiction | None:
+    """Return the place of an official, unless the page is another's."""
+    actor, place = getattr(request, "actor", None), getattr(request, "jurisdiction", None)
+    if not isinstance(actor, Officer):
+        return None
+    if place is None:
+        return actor.office.institution.jurisdiction
+    return place if place.pk == actor.jurisdiction_id else None
 
 
 def describe_demo(request: HttpRequest) -> dict[str, Any]:

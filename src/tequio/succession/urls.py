@@ -14,6 +14,7 @@ _ALL, _ID = r"^(?P<jurisdiction>[-\w]+)/sucesiones", rf"(?P<public_id>{PUBLIC_ID
 
 urlpatterns = [
     *addresses_of(SUCCESSIONS),
+    re_path(rf"{_ALL}/nueva/$", guiding.choose_institution, name="choose_institution"),
     re_path(rf"{_ALL}/nueva/{_ID}/$", guiding.write_decree, name="draft"),
     re_path(rf"{_ALL}/{_ID}/$", reading.show_succession, name="succession"),
     re_path(rf"{_ALL}/{_ID}\.json$", reading.download_text, name="text"),

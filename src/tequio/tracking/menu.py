@@ -5,6 +5,7 @@ from __future__ import annotations
 from django.utils.translation import gettext_lazy as _
 
 from tequio.plans.models import ActionPlan
+from tequio.plans.policies import can_manage_plans
 from tequio.plans.vocab import State
 from tequio.tracking import policies
 from tequio.tracking.evaluations.policies import can_change_evaluation_rules
@@ -57,7 +58,22 @@ SECTIONS = (
     ),
 )
 TASKS = (
-    Task(MenuEntry.COMMITMENTS, _("Review evidence"), "tracking:to_review", policies.can_open_review_queue),
+    Task(
+        MenuEntry.COMMITMENTS,
+        _("Report on a milestone"),
+        "tracking:mine",
+        lambda actor, place: actor.jurisdiction_id == place.pk and policies.can_report_together(actor),
+        rank=1,
+        is_in_place=False,
+    ),
+    Task(MenuEntry.COMMITMENTS, _("Review evidence"), "tracking:to_review", policies.can_open_review_queue, rank=1),
+    Task(
+        MenuEntry.COMMITMENTS,
+        _("Open or close a reporting period"),
+        "tracking:choose_periods",
+        can_manage_plans,
+        rank=1,
+    ),
     Task(
         MenuEntry.ADMINISTRATION,
         _("Change the tracking rules"),

@@ -42,6 +42,7 @@ urlpatterns: list[URLPattern] = [
     path("escritorio/hitos/libro.xlsx", workbooks.workbook, name="workbook"),
     path("escritorio/hitos/libro/", workbooks.upload, name="workbook_upload"),
     path(f"{_PLACE}/planes/", plans.plans, name="plans"),
+    path(f"{_PLACE}/planes/periodos/", plans.choose_periods, name="choose_periods"),
     route_page("planes", plans.plan, "plan"),
     route_page("planes", plans.plan_progress, "plan_progress", "avance/"),
     route_page("planes", plans.alerts, "alerts", "alertas/"),

@@ -5,7 +5,7 @@ An app says so in its `menu.py`, with `SECTIONS` and `TASKS`:
     SECTIONS = (Section.of_list(MenuEntry.PARTICIPATION, CONSULTATIONS, below=(PROPOSALS,)),)
     TASKS = (Task(MenuEntry.ADMINISTRATION, _("Invite somebody"), "people:invite", can_grant_office),)
 
-The menu, the page of each entry, the desk, search and the ark follow from that.
+Both menus, the page of each entry, the buttons of lists, search and the ark follow from that.
 """
 
 from __future__ import annotations
@@ -13,7 +13,7 @@ from __future__ import annotations
 from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass, replace
 from functools import cache, cached_property
-from operator import attrgetter, itemgetter
+from operator import attrgetter
 from typing import Any
 
 from django.db.models import Exists, QuerySet, TextChoices
@@ -30,6 +30,7 @@ from tequio.web.lists import PublicList
 from tequio.web.ways import Link, Way
 
 SITE = "inicio"  # stands where the name of a place would, in the entries of the whole site: no place may take it
+UNFOLDED = 4  # tasks of a group that the menu shows at once
 
 
 class MenuEntry(TextChoices):
@@ -55,16 +56,33 @@ MAIN_ENTRIES = tuple(MenuEntry)[:5]
 
 @dataclass(frozen=True)
 class Task:
-    """What an official can begin, as a verb: the name of its address in a place, and who `may`."""
+    """What an official can begin, as a verb: the name of its address in a place, and who `may`.
+
+    The `lists` with those routes have it as a button. Lower ranks stand first; a section's task has its section's.
+    Every page has the menu, so it runs no query: where `may` reads rows, `surely` says who may by their role alone.
+    """
 
     entry: MenuEntry
     title: Any
     address: str
     may: Callable[[Any, Any], Any]
+    lists: Collection[str] = ()
+    rank: float | None = None
+    surely: Callable[[Any, Any], Any] | None = None
+    is_in_place: bool = True  # its address begins with the place's
 
     def link(self, place: Any) -> Link:
         """Return the link to it."""
-        return Link(self.title, address_of(self.address, place.slug))
+        return Link(self.title, address_of(self.address, place.slug) if self.is_in_place else address_of(self.address))
+
+
+@dataclass(frozen=True)
+class TaskGroup:
+    """The tasks of one entry in the menu: the `first` ones, and the `rest`, which are folded."""
+
+    entry: MenuEntry
+    first: Sequence[Link]
+    rest: Sequence[Link]
 
 
 @dataclass(frozen=True)
@@ -150,28 +168,41 @@ def _find_empty(place: Any, routes: tuple[str, ...]) -> set[str]:
     return {route for route, condition in asked.items() if not filled[conditions.index(condition)]}
 
 
-def list_tasks(actor: Any, place: Any = None, entry: MenuEntry | None = None) -> list[Task]:
-    """Return what an official may begin in a place, or in her own; nothing for anybody else."""
+def list_tasks(actor: Any, place: Any = None, entry: MenuEntry | None = None, *, by_role: bool = False) -> list[Task]:
+    """Return what an official may begin in a place, or in her own; nothing for anybody else.
+
+    Asked `by_role`, it runs no query.
+    """
     if not hasattr(actor, "office"):
         return []
     place = place or actor.office.institution.jurisdiction
     found = (one for one in _list_all_tasks() if entry in (None, one.entry))
-    return [one for one in found if leads_on(one.link(place).url) and one.may(actor, place)]
+    ask = cache(lambda policy: bool(policy(actor, place)))  # several tasks may share one that reads rows
+    used = (one for one in found if leads_on(one.link(place).url))
+    return [one for one in used if ask(one.surely if by_role and one.surely else one.may)]
 
 
-def group_tasks(actor: Any, place: Any) -> list[tuple[MenuEntry, list[Link]]]:
-    """Return the same as links, under the entries that have any."""
-    found = list_tasks(actor, place)
-    groups = [(entry, [one.link(place) for one in found if one.entry is entry]) for entry in MenuEntry]
-    return [one for one in groups if one[1]]
+def group_tasks(actor: Any, place: Any, *, by_role: bool = False) -> list[TaskGroup]:
+    """Return the same as links, under the entries that have any. One task alone is not folded."""
+    found, groups = list_tasks(actor, place, by_role=by_role), []
+    for entry in MenuEntry:
+        if links := [one.link(place) for one in found if one.entry is entry]:
+            shown = UNFOLDED if len(links) > UNFOLDED + 1 else len(links)
+            groups.append(TaskGroup(entry, links[:shown], links[shown:]))
+    return groups
+
+
+def list_buttons(route: str) -> list[Way]:
+    """Return the tasks that begin what the list at a route holds."""
+    return [Way(one.title, one.address, one.may) for one in _list_all_tasks() if route in one.lists]
 
 
 @cache
 def _list_all_tasks() -> Sequence[Task]:
-    """Those of `TASKS` stand after the tasks of the first sections, and before the rest."""
+    """Without a rank, those of `TASKS` stand after the tasks of the first sections, and before the rest."""
     ranked = [(2.5, one) for answer in tasks.ask() for one in answer]
     ranked += [(section.rank, one) for section in list_main_sections() for one in section.tasks]
-    return [one for _rank, one in sorted(ranked, key=itemgetter(0))]
+    return [one for _rank, one in sorted(ranked, key=lambda pair: pair[1].rank or pair[0])]
 
 
 def find_entry(path: str, *, in_place: bool) -> MenuEntry | None:

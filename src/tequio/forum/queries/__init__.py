@@ -60,6 +60,14 @@ def bodies_led(officer: Officer, at: datetime, place: Jurisdiction | None = None
     return Body.objects.filter(own | Q(parent__in=Body.objects.filter(own)))
 
 
+def bodies_kept(actor: Actor, place: Jurisdiction) -> QuerySet[Body]:
+    """Return the bodies of a place that an actor keeps, and that were not dissolved."""
+    if not isinstance(actor, Officer):
+        return Body.objects.none()
+    found = Body.objects.all() if keeps_place(actor, place.pk) else bodies_led(actor, now(), place)
+    return found.filter(jurisdiction=place, dissolved_on=None)
+
+
 def keeps_place(actor: Actor, jurisdiction: int) -> bool:
     """Tell whether an actor keeps every body of a place."""
     return isinstance(actor, Officer) and actor.role in KEEPERS and actor.jurisdiction_id == jurisdiction

@@ -216,7 +216,7 @@ def test_a_scanned_annex_is_asked_about_before_the_act_is_published(board: Any, 
     assert "porque puede contener datos personales" in read_page(keeper.get(act))
     assert question in keeper.get(f"{act}publicar/").text
     keeper.post(question, {"shows_personal_data": "no"})
-    assert "datos personales" not in read_page(keeper.get(f"{act}publicar/"))
+    assert "datos personales" not in keeper.get(f"{act}publicar/").text.partition("<main")[2]
 
 
 @pytest.mark.slow

@@ -18,7 +18,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.part import Part, every_part
 from tequio.people import queries
-from tequio.people.models import Institution, Jurisdiction, Office, Post
+from tequio.people.models import Institution, Jurisdiction, Office, Post, Role
 from tequio.people.vocab import (
     MOST_HOLIDAYS,
     PASSWORD_HELP,
@@ -100,7 +100,7 @@ class SettingsForm(RefusableForm):
 
     def __init__(self, *args: Any, **kwargs: Any) -> None:
         super().__init__(*args, **kwargs)
-        names = [(role.code, role.name) for role in queries.roles() if role.code in REVIEWERS]
+        names = [(one.code, _describe_role(one)) for one in queries.roles() if one.code in REVIEWERS]
         self.fields["reviewers"].choices = names  # type: ignore[attr-defined]
         self.fields["reviewers_of_coordination"].choices = names[1:]  # type: ignore[attr-defined]
 
@@ -144,6 +144,10 @@ def _describe_part(part: Part, place: Jurisdiction, names: Mapping[str, Any]) ->
     held = _("Something is already saved there.") if part.holds(place) else _("There is nothing there yet.")
     purpose = " ".join(map(str, said))
     return format_html("<span><strong>{}.</strong> {} <small>{}</small></span>", part.name, purpose, held)
+
+
+def _describe_role(role: Role) -> SafeString:
+    return format_html("<span><strong>{}.</strong> {}</span>", role.name, role.purpose)
 
 
 def _parse_date(text: str) -> date:
@@ -201,7 +205,7 @@ class InviteForm(RefusableForm):
 
     email = forms.EmailField(label=_("E-mail of whoever you invite"))
     institution = forms.ChoiceField(label=_("Institution"))
-    role = forms.ChoiceField(label=_("Role"))
+    role = forms.ChoiceField(label=_("Role"), widget=forms.RadioSelect)
     title = forms.CharField(
         label=_("Title of the role"),
         help_text=_(
@@ -223,9 +227,7 @@ class InviteForm(RefusableForm):
         self.fields["institution"].choices = [CHOOSE] + [  # type: ignore[attr-defined]
             (public_id, one.name) for public_id, one in self.institutions.items()
         ]
-        self.fields["role"].choices = [CHOOSE] + [  # type: ignore[attr-defined]
-            (role.code, role.name) for role in queries.roles()
-        ]
+        self.fields["role"].choices = [(one.code, _describe_role(one)) for one in queries.roles()]  # type: ignore[attr-defined]
 
     def clean_institution(self) -> Institution:
         """Return the institution chosen."""

@@ -14,7 +14,7 @@ from tequio.kit.route import address_of, slugify_name
 from tequio.kit.text import fold
 from tequio.people.models.accounts import User
 from tequio.people.models.places import Jurisdiction, place_at_hand
-from tequio.people.vocab import Branch, ContactKind, Sector
+from tequio.people.vocab import ROLE_PURPOSES, Branch, ContactKind, Sector
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
@@ -210,6 +210,11 @@ class Role(models.Model):
     def name(self) -> str:
         """Its name in the language of the page."""
         return choose_words(self.name_es, self.name_en)
+
+    @property
+    def purpose(self) -> str:
+        """What it is for, in a sentence; nothing for a role that an installation added."""
+        return str(ROLE_PURPOSES.get(self.code, ""))
 
 
 class OfficeQuerySet(models.QuerySet["Office"]):

@@ -23,7 +23,7 @@ from tequio.people.vocab import COORDINATION
 from tequio.web.forms import posted
 from tequio.web.page import keep_private, page
 from tequio.web.views.forms import answer_form, find_way_back
-from tequio.web.ways import Link
+from tequio.web.ways import Link, Way, links_of
 
 
 def people(request: Request) -> HttpResponse:
@@ -43,7 +43,7 @@ def people(request: Request) -> HttpResponse:
 def invite(request: Request) -> HttpResponse:
     """Invite somebody to an office."""
     require(policies.can_grant_office(request.actor, request.jurisdiction))
-    add = Link(_("Add an institution"), reverse("people:add-institution", args=[request.jurisdiction.slug]))
+    ways = (Way(_("Add an institution"), "people:add-institution"), Way(_("Who may do what"), "people:access"))
     return answer_form(
         request,
         InviteForm(posted(request), jurisdiction=request.jurisdiction, initial=request.GET.dict()),
@@ -53,7 +53,7 @@ def invite(request: Request) -> HttpResponse:
             "We send a link to that email address. Whoever opens it confirms the address, chooses a password and "
             "takes the role."
         ),
-        links=[add],
+        links=links_of(ways, request),
         button=_("Send the invitation"),
         back=find_way_back(request, _offices_link(request)),
         done=_("The invitation is on its way."),

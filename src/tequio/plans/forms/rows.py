@@ -167,7 +167,11 @@ class PartyRow(NamedRow):
     pk = forms.IntegerField(required=False, widget=forms.HiddenInput)
     unit = short_field(pgettext_lazy("of an institution", "Unit"), 200)
     level = short_field(_("Level of government"), 60)
-    role = choice_field(_("Role"), PartyRole.choices)
+    role = choice_field(
+        _("Role"),
+        PartyRole.choices,
+        help_text=_("Lead does the work, support helps, supervision checks it, coordination brings them together."),
+    )
     post_names = short_field(
         _("Responsible posts"),
         400,

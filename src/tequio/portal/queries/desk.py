@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from bisect import bisect_left, bisect_right
+from bisect import bisect_right
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
@@ -17,7 +17,14 @@ from tequio.kit.duty import Duty, sort_duties
 from tequio.people import queries as people
 from tequio.people.queries import Officer, duties_of
 from tequio.plans.models import ActionPlan
-from tequio.tracking.queries.milestone_duties import Owed, describe_owed, list_milestone_duties, list_owed
+from tequio.tracking.queries.milestone_duties import (
+    MILESTONE,
+    UNREPORTED,
+    Owed,
+    describe_owed,
+    list_milestone_duties,
+    list_owed,
+)
 
 DRAFT = "draft"
 # The words of the kinds that rooms use; another kind is shown as it is written.
@@ -46,17 +53,18 @@ KINDS: dict[str, Any] = {
 }
 LATE, WEEK, MONTH, LATER, UNDATED = "late", "week", "month", "later", "undated"
 AWAITED, OLD = "awaited", "old"
-OLD_DAYS = 30  # what is late for longer is folded: it hides what can still be saved
+OLD_DAYS = 30  # a search may ask for what is late for longer
 GROUPS: dict[str, Any] = {
-    AWAITED: _("Somebody waits for you"),
     LATE: _("Overdue"),
+    AWAITED: _("Somebody waits for you"),
     WEEK: _("This week"),
     MONTH: _("This month"),
     LATER: _("Later"),
     UNDATED: _("Without a date"),
-    OLD: _("Overdue for over a month"),
     DRAFT: _("Drafts"),
+    OLD: _("Overdue for over a month"),  # only of `fold_lines`
 }
+COUNTED = (LATE, AWAITED, WEEK, MONTH)  # what the head of a desk counts, and leads to
 
 
 @dataclass(frozen=True)
@@ -66,10 +74,16 @@ class Line:
     duty: Duty
     group: str
     days_late: int
+    span: str = ""
 
     @property
     def kind(self) -> Any:
         return kind_word(self.duty.kind)
+
+    @property
+    def counted_in(self) -> set[str]:
+        """The counts that include it: that of its date, and that of what somebody waits for."""
+        return {self.span, AWAITED} if self.duty.is_awaited else {self.span}
 
 
 @dataclass(frozen=True)
@@ -86,14 +100,19 @@ class Group:
 
 @dataclass(frozen=True)
 class Desk:
-    """All that is owed, in the order of its groups, and in each by date."""
+    """All that is owed, the most overdue first: in the order of its groups, and in each by date."""
 
     lines: Sequence[Line]
     kinds: Sequence[str]
     abouts: Sequence[str]
-    counts: dict[str, int]
+    counts: dict[str, int]  # of all lines, each in every count that includes it
     is_beginning: bool = False  # the place has no plan yet, not even a draft
-    overdue: int = 0  # in whichever group
+    overdue: int = 0
+    total: int = 0
+
+    @property
+    def has_milestones(self) -> bool:
+        return not {MILESTONE, UNREPORTED}.isdisjoint(self.kinds)
 
 
 def kind_word(kind: str) -> Any:
@@ -104,24 +123,23 @@ def kind_word(kind: str) -> Any:
 def desk_of(officer: Officer, at: datetime, most: int | None = None) -> Desk:
     """Return an officer's duties as lines, judged on the day of their place.
 
-    With `most`, all are counted, but only the first so many old delays and other lines are sure to be listed.
+    With `most`, all are counted, but only the first so many are sure to be listed.
     """
     place = officer.office.institution.jurisdiction
     today, order = place.day_of(at), list(GROUPS)
     steps = cached(list_owed, officer, at) if list_milestone_duties in people.duties else []
-    old = bisect_left(steps, (today - timedelta(days=OLD_DAYS),))
-    first = [one for part in (steps[:old], steps[old:]) for one in _take_first(part, most)]
     others = duties_of(officer, at, without=list_milestone_duties)
-    owed = sort_duties(cached(describe_owed, first, at) + others)
-    counts = Counter(line_of(one, today).group for one in others) + Counter({OLD: old})
-    for due, count in Counter(one[0] for one in steps[old:]).items():
+    owed = sort_duties(cached(describe_owed, _take_first(steps, most), at) + others)
+    counts = Counter(code for one in others for code in line_of(one, today).counted_in)
+    for due, count in Counter(one[0] for one in steps).items():
         counts[span_of(None if due == date.max else due, today)] += count
     return Desk(
         lines=sorted((line_of(one, today) for one in owed), key=lambda line: order.index(line.group)),
         kinds=list(dict.fromkeys([one[3] for one in steps] + [one.kind for one in others])),
         abouts=sorted({one[1] for one in steps} | {str(one.about) for one in others if one.about}),
         counts={code: counts[code] for code in GROUPS},
-        overdue=bisect_left(steps, (today,)) + sum(one.is_late(today) for one in others),
+        overdue=counts[LATE],
+        total=len(steps) + len(others),
         is_beginning=not owed and not ActionPlan.objects.filter(jurisdiction=place).exists(),
     )
 
@@ -134,9 +152,10 @@ def _take_first(steps: list[Owed], most: int | None) -> list[Owed]:
 
 
 def fold_lines(lines: Iterable[Line]) -> tuple[list[Line], list[Group]]:
-    """Return the lines to show at once, and the old delays to fold."""
+    """Set apart what is late for over a month. Kept because 0.2.0 offered it: the desk folds nothing."""
     listed = list(lines)
-    return [one for one in listed if one.group != OLD], group_lines(one for one in listed if one.group == OLD)
+    old = [one for one in listed if one.days_late > OLD_DAYS]
+    return [one for one in listed if one.days_late <= OLD_DAYS], [Group(OLD, old)] if old else []
 
 
 def group_lines(lines: Iterable[Line]) -> list[Group]:
@@ -150,13 +169,12 @@ def group_lines(lines: Iterable[Line]) -> list[Group]:
 def line_of(duty: Duty, today: date) -> Line:
     """Return a duty as a line, on a day."""
     late = (today - duty.due).days if duty.due and duty.is_late(today) else 0
-    if duty.is_awaited:
+    group = span = span_of(duty.due, today)
+    if not late and duty.is_awaited:
         group = AWAITED
-    elif duty.kind == DRAFT:
+    elif not late and duty.kind == DRAFT:
         group = DRAFT
-    else:
-        group = OLD if late > OLD_DAYS else span_of(duty.due, today)
-    return Line(duty, group, late)
+    return Line(duty, group, late, span)
 
 
 def span_of(due: date | None, today: date) -> str:

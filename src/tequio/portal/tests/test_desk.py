@@ -9,6 +9,7 @@ from datetime import date, datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
+import lxml.html
 import pytest
 from django.db import connection
 from django.test import Client
@@ -101,26 +102,25 @@ def test_a_long_desk_reads_only_its_first_lines_and_counts_all(world, at) -> Non
     whole, first = queries.desk_of(world.liaison, at), queries.desk_of(world.liaison, at, 15)
 
     assert len(first.lines) < len(whole.lines) / 2
-    assert Counter(first.counts) == Counter(line.group for line in whole.lines)
-    (listed, [old]), (all_listed, [all_old]) = queries.fold_lines(first.lines), queries.fold_lines(whole.lines)
-    assert (listed[:15], old.lines[:15]) == (all_listed[:15], all_old.lines[:15])
+    assert Counter(first.counts) == Counter(code for line in whole.lines for code in line.counted_in)
+    assert (first.lines[:15], first.total) == (whole.lines[:15], len(whole.lines))
 
 
 @pytest.mark.slow
-def test_what_somebody_waits_for_comes_first_and_old_delays_are_folded(world, client_of: Enter, at) -> None:
+def test_the_longest_delay_comes_first_and_none_is_folded(world, client_of: Enter, at) -> None:
     piece = worlds.hand_in(worlds.milestone(world.lab, "Convenios"), world.liaison, at)
     worlds.give_back(piece, world.coordination, at)
 
-    desk = queries.desk_of(world.liaison, at)
+    late, awaited, *_rest = queries.group_lines(queries.desk_of(world.liaison, at).lines)
 
-    groups = {group.code: [str(line.duty.what) for line in group.lines] for group in queries.group_lines(desk.lines)}
-    assert list(groups)[0] == "awaited"
-    assert len(groups["awaited"]) == 1
-    assert "Minuta de la mesa" in groups["awaited"][0]
-    assert [what for what in groups["old"] if "Directorio" in what], "it ended in March"
-    page = client_of(world.liaison).get(reverse(DESK)).content.decode()
-    assert page.index("Somebody waits for you") < page.index("more than a month overdue") < page.index("Directorio")
-    assert f"{len(groups['old']) + len(groups.get('late', []))} overdue" in page
+    delays = [one.days_late for one in late.lines]
+    assert delays == sorted(delays, reverse=True)
+    assert delays[0] > 60
+    assert ["Minuta de la mesa" in str(one.duty.what) for one in awaited.lines] == [True]
+    page = lxml.html.fromstring(client_of(world.liaison).get(reverse(DESK)).content)
+    shown = [one.strip() for one in page.xpath("//main//tbody//th[not(ancestor::details)]/a/@href")]
+    assert shown[: len(delays) + 1] == [one.duty.url for one in (*late.lines, *awaited.lines)]
+    assert f"{len(delays)} overdue" in page.text_content()
 
 
 @pytest.mark.slow
@@ -372,15 +372,17 @@ def test_the_desk_of_a_place_without_a_plan_says_what_comes_first(
     said = client_of(people_actions.install(site="nl", **place, **by)).get(reverse(DESK)).content.decode()
 
     assert "Launch your plan" in said
-    assert said.index("/nl/importar/") < said.index("/nl/personas/")
+    assert "/nl/importar/" in said.partition("<main")[2]
 
 
-def test_a_desk_shows_a_page_of_its_old_delays_and_leads_to_the_rest(world, client_of: Enter, monkeypatch, at) -> None:
-    monkeypatch.setattr("tequio.portal.views.desk.PER_PAGE", 1)
-    with clock.frozen(at + timedelta(days=400)):
-        first, rest = (client_of(world.liaison).get(f"/escritorio/{one}") for one in ("", "?old=on&page=2"))
+@pytest.mark.slow
+def test_the_pages_of_a_desk_hold_each_line_once(world, client_of: Enter, monkeypatch, at) -> None:
+    monkeypatch.setattr("tequio.portal.views.desk.PER_PAGE", 3)
+    with clock.frozen(later := at + timedelta(days=400)):
+        browser, whole = client_of(world.liaison), queries.desk_of(world.liaison, later)
+        first = browser.get(reverse(DESK))
+        rest = [browser.get(reverse(DESK), {"page": n}) for n in first.context["shown"].paginator.page_range[1:]]
 
-    ((shown,), (following,)) = first.context["folded"][0].lines, rest.context["groups"][0].lines
-    assert 'href="?old=on"' in first.text
-    assert (following.group, following != shown) == ("old", True)
-    assert rest.context["shown"].paginator.count == first.context["desk"].counts["old"]
+    shown = [line.duty.uid for one in (first, *rest) for group in one.context["groups"] for line in group.lines]
+    assert rest
+    assert shown == [line.duty.uid for line in whole.lines]

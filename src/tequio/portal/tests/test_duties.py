@@ -4,12 +4,15 @@ from __future__ import annotations
 
 import csv
 import io
-from datetime import date
+from datetime import date, timedelta
+from urllib.parse import urljoin
 
 import openpyxl
 import pytest
 from django.urls import reverse
+from lxml import html
 
+from tequio.kit import clock
 from tequio.kit.duty import Duty
 from tequio.notices.actions import open_calendar
 from tequio.people.models import Tenure
@@ -33,23 +36,24 @@ def world(country, monkeypatch):
     return country
 
 
-def test_what_is_awaited_comes_first_and_what_is_over_thirty_days_late_is_folded(world, at, client_of):
+def test_the_most_overdue_comes_first_and_then_what_is_awaited(world, at, client_of):
     desk = queries.desk_of(world.liaison, at)
-    awaited, overdue, old, draft = desk.lines
+    old, overdue, awaited, draft = desk.lines
     assert [(one.group, one.days_late) for one in desk.lines] == [
-        ("awaited", 0),
+        ("late", 31),
         ("late", 30),
-        ("old", 31),
+        ("awaited", 0),
         ("draft", 0),
     ]
-    assert (desk.abouts, desk.counts["late"], desk.counts["week"]) == (["Agua", "Luz"], 1, 0)
+    assert (desk.abouts, desk.counts["late"], desk.counts["week"], desk.total) == (["Agua", "Luz"], 2, 1, 4)
     assert (desk.overdue, queries.desk_of(world.liaison, at.replace(year=2024)).overdue) == (2, 3)
     listed, (folded,) = queries.fold_lines(desk.lines)
-    assert (listed, folded.lines) == ([awaited, overdue, draft], [old])
+    assert (listed, folded.lines) == ([overdue, awaited, draft], [old])
     for asked, lines in (
         ({}, desk.lines),
         ({"kind": "review"}, [awaited]),
         ({"about": "Luz"}, [overdue]),
+        ({"old": "on"}, [old]),
         ({"q": "MEDIR agua"}, [old]),
     ):
         search = DutySearch(asked, desk=desk)
@@ -58,6 +62,20 @@ def test_what_is_awaited_comes_first_and_what_is_over_thirty_days_late_is_folded
     assert [row[:5] for row in csv.reader(answer.text.splitlines()[1:])] == [
         ["Medir pozos", "Pasos", "Agua", "2023-05-12", "31"]
     ]
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("days", "counted"), [(0, [2, 1, 1, 4]), (1, [3, 1, 4])])
+def test_each_count_leads_to_as_many_lines_as_it_says(world, at, client_of, days, counted):
+    def read(url):
+        return html.fromstring(browser.get(urljoin(reverse("portal:desk"), url)).content)
+
+    with clock.frozen(at + timedelta(days=days)):
+        browser = client_of(world.liaison)
+        links = read("").xpath("//*[contains(@class, 'duty-counts')]//a")
+
+        assert [int(one.text_content().split()[0]) for one in links] == counted
+        assert [len(read(one.get("href")).xpath("//main//tbody/tr")) for one in links] == counted
 
 
 def test_a_desk_is_beginning_while_its_own_place_has_no_plan(country, at, monkeypatch):

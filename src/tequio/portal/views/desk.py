@@ -27,9 +27,7 @@ from tequio.people.queries import Officer, Request, appointments, duties_of
 from tequio.plans import policies as plan_policies
 from tequio.portal import actions, exports, policies, queries
 from tequio.portal.forms import DutySearch
-from tequio.portal.queries.desk import OLD
 from tequio.web.downloads import answer_file
-from tequio.web.navigation import group_tasks
 from tequio.web.page import page
 
 PER_PAGE = 50
@@ -47,22 +45,19 @@ def desk(request: Request) -> HttpResponse:
         return answer_file("csv", "pendientes", exports.duties_csv(lines), is_open=False)
     shown = cached(_read_page, request.actor, request.GET, clock.now())
     return page(request, "portal/desk.html", place=place, search=DutySearch(request.GET, desk=shown["desk"]),
-                may=_find_permissions(request.actor, place), tasks=group_tasks(request.actor, place),
-                csv_url=_csv_url(request), **shown)  # fmt: skip
+                may=_find_permissions(request.actor, place), csv_url=_csv_url(request), **shown)  # fmt: skip
 
 
 def _read_page(officer: Officer, asked: QueryDict, at: datetime) -> dict[str, Any]:
     """Return the counts of a desk and one page of its lines, however many it has."""
-    found = queries.desk_of(officer, at, None if asked else PER_PAGE)
-    search = DutySearch(asked, desk=found)
-    listed, folded = (search.narrow(found.lines), []) if search.is_narrowed else queries.fold_lines(found.lines)
-    count = len(listed) if asked else sum(found.counts.values()) - found.counts[OLD]
-    shown = Paginator(range(count), PER_PAGE).get_page(asked.get("page"))
+    is_first = not asked
+    found = queries.desk_of(officer, at, PER_PAGE if is_first else None)
+    listed = DutySearch(asked, desk=found).narrow(found.lines)
+    shown = Paginator(range(found.total if is_first else len(listed)), PER_PAGE).get_page(asked.get("page"))
     return {
         "desk": replace(found, lines=found.lines[:PER_PAGE]),
         "shown": shown,
-        "groups": queries.group_lines(listed[number] for number in shown),
-        "folded": [replace(one, lines=one.lines[:PER_PAGE]) for one in folded],
+        "groups": queries.group_lines(listed[shown.start_index() - 1 : shown.end_index()]),
     }
 
 

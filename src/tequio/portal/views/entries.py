@@ -55,17 +55,18 @@ def entry_page(entry: MenuEntry) -> Callable[[Callable[[Request], Context]], Cal
 
 
 def describe_sections(request: Request, entry: MenuEntry) -> Context:
-    """Return the sections of an entry that hold something; for the place's officials also the rest, and their tasks."""
+    """Return the sections of an entry that hold something; for the place's officials also the rest, and first tasks."""
     place = request.jurisdiction
     found = navigation.list_sections(place, entry)
     links = {one.route: Link(one.title, one.locate(place)) for one in found if one.locate(place) != entry.locate()}
     filled = list(_nest_sections(links))
     if place is None or getattr(request.actor, "jurisdiction_id", None) != place.pk:
         return {"filled": filled, "tasks": [], "empty": []}
+    tasks = navigation.list_tasks(request.actor, place, entry)
     every = navigation.list_sections(place, entry, with_empty=True)
     return {
         "filled": filled,
-        "tasks": [one.link(place) for one in navigation.list_tasks(request.actor, place, entry)],
+        "tasks": [one.link(place) for one in tasks[: navigation.UNFOLDED]],
         "empty": [Link(one.title, one.locate(place)) for one in every if one.route not in links],
     }
 

@@ -52,7 +52,9 @@ def test_is_not_published_unseen(
 ) -> None:
     def find_way() -> str:
         return str(
-            html.fromstring(client.get(report.draft_url).text).xpath("//a[contains(@href, '/publicar/')]/@href")[0]
+            html.fromstring(client.get(report.draft_url).text).xpath("//main//a[contains(@href, '/publicar/')]/@href")[
+                0
+            ]
         )
 
     way = find_way()

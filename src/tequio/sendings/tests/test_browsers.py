@@ -73,7 +73,7 @@ def test_two_clicks_make_one_thing_and_back_asks_nothing(world: SimpleNamespace,
 
     page = visit("/nl/personas/invitar/", javascript=False, cookies=signed_in)
     page.select_option("[name=institution]", index=1)
-    page.select_option("[name=role]", index=1)
+    page.check("[name=role][value=liaison]")
     page.fill("[name=email]", "nueva@correo.example")
     page.dblclick(SEND)
     page.wait_for_url("**/personas/")

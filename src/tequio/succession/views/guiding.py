@@ -12,10 +12,12 @@ from django.core.paginator import Paginator
 from django.http import HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext_lazy as _
+from django.views.decorators.http import require_safe
 
 from tequio.kit.actor import Actor
 from tequio.kit.clock import now
 from tequio.kit.policy import Decision, require
+from tequio.kit.route import address_of
 from tequio.people import queries as people
 from tequio.people.models import Institution
 from tequio.people.queries import Request
@@ -27,6 +29,7 @@ from tequio.succession.models import Succession
 from tequio.succession.views.reading import find_succession
 from tequio.succession.vocab import ITEMS_PER_PAGE, SuccessionState
 from tequio.web.forms import posted
+from tequio.web.views.choosing import answer_choice
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
 from tequio.web.ways import Link
@@ -71,6 +74,22 @@ def _open_while(rule: _Rule, repeats: str = "") -> Callable[[_Step], Callable[..
         return view
 
     return wrap
+
+
+@login_required
+@require_safe
+def choose_institution(request: Request) -> HttpResponse:
+    """Lead to the decree of one of the institutions that can end."""
+    place = request.jurisdiction
+    require(policies.can_keep_successions(request.actor, place))
+    found = Institution.objects.listed().filter(jurisdiction=place, merged_into=None, ended_on=None).order_by("name")
+    return answer_choice(
+        request,
+        [Link(one.name, address_of("succession:draft", place.slug, one.public_id)) for one in found],
+        title=_("Record the end of an institution"),
+        question=_("Which one does the decree end?"),
+        empty=_("Only an institution that exists, and stands in the public directory, can end."),
+    )
 
 
 @login_required

@@ -103,10 +103,13 @@ def periods_aspect(plan: ActionPlan, actor: Actor, at: datetime) -> Aspect | Non
             sentence = _("%(name)s: reports were due by %(day)s.") % said
         else:
             sentence = _("%(name)s: reports until %(day)s.") % said
+    elif not rows:
+        sentence = _("None is set yet.")
     else:
         closed = sum(one.is_closed for one in rows)
         sentence = ngettext("%(n)s period has closed.", "%(n)s periods have closed.", closed) % {"n": closed}
-    return Aspect(_("Reporting periods"), sentence, _page_address("periods", plan), is_urgent=bool(running))
+    url, is_unfolded = _page_address("periods", plan), bool(rows) or coordinates(actor, plan.jurisdiction_id)
+    return Aspect(_("Reporting periods"), sentence, url, is_urgent=bool(running), is_unfolded=is_unfolded)
 
 
 @prepared

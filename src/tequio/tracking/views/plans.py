@@ -10,10 +10,14 @@ from typing import Any
 from django.core.paginator import Page, Paginator
 from django.db.models import Q, QuerySet
 from django.http import HttpResponse
+from django.utils.translation import gettext as _
+from django.views.decorators.http import require_safe
 
 from tequio.kit import clock
 from tequio.kit.part import keep_used
+from tequio.kit.policy import require
 from tequio.kit.prepared import prepared
+from tequio.kit.route import address_of
 from tequio.people.queries import Officer, Request
 from tequio.plans import policies as plan_policies
 from tequio.plans import queries as plan_queries
@@ -25,6 +29,8 @@ from tequio.tracking.forms import AlertSearch, CommitmentSearch, TextSearch
 from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import csv_address, hand_over_records
 from tequio.web.page import canonical, page, sharing
+from tequio.web.views.choosing import answer_choice
+from tequio.web.ways import Link
 
 PER_PAGE = 12
 ALERTS_PER_PAGE = 25
@@ -43,6 +49,22 @@ def plans(request: Request) -> HttpResponse:
         search=search,
         is_narrowed=search.is_narrowed,
         may_manage=plan_policies.can_manage_plans(request.actor, request.jurisdiction),
+    )
+
+
+@require_safe
+def choose_periods(request: Request) -> HttpResponse:
+    """Lead to the reporting periods of a public plan."""
+    place = request.jurisdiction
+    require(plan_policies.can_manage_plans(request.actor, place))
+    found = ActionPlan.objects.filter(jurisdiction=place, state=State.PUBLISHED).order_by("-start", "-pk")
+    return answer_choice(
+        request,
+        [Link(one.name, address_of("tracking:periods", place.slug, one.public_id, one.slug)) for one in found],
+        title=_("Open or close a reporting period"),
+        question=_("Of which plan?"),
+        empty=_("Periods are set once a plan is public."),
+        first=Link(_("Plans"), address_of("tracking:plans", place.slug)),
     )
 
 

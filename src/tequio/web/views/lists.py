@@ -20,6 +20,7 @@ from tequio.web import large
 from tequio.web.downloads import hand_over
 from tequio.web.excel import workbook_address
 from tequio.web.lists import API, FILES, PAGE, SHAPES, Column, ListSearch, PublicList, describe_columns
+from tequio.web.navigation import list_buttons
 from tequio.web.page import page
 from tequio.web.ways import Link, links_of
 
@@ -75,7 +76,9 @@ def _frame_context(request: HttpRequest, listing: PublicList) -> dict[str, Any]:
         "files": _file_links(request, listing, **({PUBLIC: "1"} if has_internal_files else {})),
         "internal_files": _file_links(request, listing) if has_internal_files else (),
         "figures": listing.figures(_request_place(request)) if listing.figures else (),
-        **{name: links_of(getattr(listing, name), request) for name in ("above", "beside", "buttons")},
+        "above": links_of(listing.above, request),
+        "beside": links_of(listing.beside, request),
+        "buttons": links_of([*list_buttons(listing.route), *listing.buttons], request),
     }
 
 

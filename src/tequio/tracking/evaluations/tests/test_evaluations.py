@@ -104,7 +104,7 @@ def test_two_sectors_are_too_few_and_the_reason_is_told(world: SimpleNamespace, 
 
     assert not Evaluation.objects.get(pk=world.evaluation.pk).is_published
     assert_barred(world.coordination, f"{world.evaluation.get_absolute_url()}publicar/", "3 or more are needed")
-    shown = read_as_coordination(world)
+    shown = read_as_coordination(world).partition("<main")[2]
     assert ("/publicar/" in shown, "Solo han evaluado 2 sectores" in shown) == (False, True)
 
 
