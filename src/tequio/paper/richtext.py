@@ -21,7 +21,7 @@ On a page: `web/richtext.py`; in a form: `web/editor.py`. To keep and find its p
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace
 from itertools import groupby
 from urllib.parse import quote
@@ -278,6 +278,27 @@ def write_picture(picture: PictureLine) -> str:
 def list_pictures(text: str) -> list[PictureLine]:
     """Return the pictures of a text, in their order."""
     return [picture for line in text.split("\n") if (picture := parse_picture(line))]
+
+
+def replace_pictures(text: str, others: Mapping[str, PictureLine | None]) -> str:
+    """Return a text in which the pictures of some references are others, or are left out."""
+    lines = ((line, parse_picture(line)) for line in text.split("\n"))
+    chosen = (others.get(picture.reference, line) if picture else line for line, picture in lines)
+    return "\n".join(one if isinstance(one, str) else write_picture(one) for one in chosen if one is not None)
+
+
+def is_same_text(one: str, other: str) -> bool:
+    """Say whether two texts are shown alike, however their signs and addresses were typed."""
+    return one == other or list(map(_read_shown, one.split("\n"))) == list(map(_read_shown, other.split("\n")))
+
+
+def _read_shown(line: str) -> object:
+    level, words = split_heading(line)
+    return parse_picture(line) or (level, _link_all(parse_line(words)))
+
+
+def _link_all(runs: Iterable[Run]) -> tuple[Run, ...]:
+    return tidy_runs(replace(run, footnote=_link_all(run.footnote)) for run in link_runs(runs))
 
 
 def escape_text(text: str) -> str:

@@ -28,6 +28,7 @@ from tequio.reports.queries.documents import (
     write_document,
 )
 from tequio.reports.queries.reports import find_edition
+from tequio.reports.queries.shaping import find_own_pictures
 from tequio.reports.vocab import MOST_OUTSIDE
 from tequio.web.large import Tell
 
@@ -57,7 +58,8 @@ def find_outside(draft: Draft, returned: Returned) -> list[str]:
     """Return what a file says beside people's words that neither the draft nor the newest version does."""
     report, edition = draft.report, find_edition(draft.report)
     documents = [write_document(draft, with_prompts=True), *([edition.document] if edition else [])]
-    ours = {text for one in documents for text in read_passages(write_file(report, one, "docx")).outside}
+    written = (read_passages(write_file(report, one, "docx"), is_rich=True) for one in documents)
+    ours = {text for one in written for text in one.outside}
     ours |= {text for text in returned.outside if _FORMER_STAMP.match(text)}
     return [text for text in dict.fromkeys(returned.outside) if text not in ours][:MOST_OUTSIDE]
 
@@ -66,7 +68,8 @@ def lay_paper(report: Report, document: Document) -> Paper:
     """Return a document as a paper, in the active language."""
     photos, (licence, terms) = find_photos(document), name_licence(document)
     stamp = f"{say_version(document)} {say_stamp(document)}"
-    blocks = [block for part in document["parts"] for block in _lay_part(part, photos)]
+    pictures = files.read_pictures(find_own_pictures(document))
+    blocks = [block for part in document["parts"] for block in _lay_part(part, photos, pictures)]
     closing = (document["credit"], f"{licence} {terms}".strip(), f"{stamp} {document.get('reason', '')}".strip())
     return Paper(
         title=document["title"],
@@ -83,10 +86,11 @@ def lay_paper(report: Report, document: Document) -> Paper:
     )
 
 
-def _lay_part(part: Mapping[str, Any], photos: Mapping[str, File]) -> Iterator[Block]:
+def _lay_part(part: Mapping[str, Any], photos: Mapping[str, File], pictures: Mapping[str, bytes]) -> Iterator[Block]:
     yield Heading(part["heading"], part["level"])
     if part["words"] or part.get("prompt"):
-        yield Passage(part["key"], part["words"], part.get("prompt", ""))
+        is_rich, missing = bool(part.get("is_rich")), _("A picture that stood here is not public.")
+        yield Passage(part["key"], part["words"], part.get("prompt", ""), is_rich, part["level"], pictures, missing)
     for block in part["blocks"]:
         yield _lay_photo(block, photos) if block["kind"] == "photo" else _lay_block(block, part["level"])
 

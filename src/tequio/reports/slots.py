@@ -3,9 +3,11 @@
 from __future__ import annotations
 
 from datetime import datetime
+from functools import partial
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.files.queries import Illustrated, illustrated
 from tequio.gatherings.queries import Panel
 from tequio.kit import finding
 from tequio.kit.actor import Actor
@@ -50,6 +52,13 @@ def _lead_from_workshop(workshop: Workshop, _actor: Actor, _at: datetime) -> Pan
     return Panel(7, "reports/_of_workshop.html", {"reports": found}) if found else None
 
 
+def _find_illustrated(urn: str, actor: Actor) -> Illustrated | None:
+    if not (report := queries.find_report_by_urn(urn)):
+        return None
+    is_writer = bool(policies.is_writer(actor, report))
+    return Illustrated(report.title, report.edit_link.url, is_writer, partial(queries.publishes_picture, report))
+
+
 def fill() -> None:
     """Speak in the slots below."""
     parts.add(lambda: [PART])
@@ -59,6 +68,7 @@ def fill() -> None:
     open_tables.add(lambda: [REPORTS.open_table(part=PART_CODE)])
     commitment_aspects.add_if_used(_lead_to_reports)
     plan_aspects.add_if_used(_lead_to_reports)
+    illustrated.add(_find_illustrated)
     training.panels.add(_lead_from_workshop)
     people.abilities.add(lambda: [Ability(_("Write and publish any report"), policies.can_keep_reports, PART_CODE)])
     for subject in (partnership, proofs, yearbook):

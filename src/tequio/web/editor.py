@@ -21,7 +21,14 @@ from django.utils.translation import gettext_lazy as _
 from tequio.kit.text import tidy
 from tequio.paper.richtext import PictureLine, write_picture
 
-_PARTS = ("text", "credit", "consent", "checked", "line")
+# What is asked about each picture, and what is said where an answer lacks.
+PICTURE_LACKS = {
+    "text": _("Say what the picture shows, for people who cannot see it."),
+    "credit": _("Say whose work it is: an institution, an organization or a person."),
+    "consent": _("Say whether the people in the picture agreed. If they did not, leave it out."),
+    "checked": _("Confirm that the picture shows no personal data. If it does, leave it out."),
+}
+_PARTS = (*PICTURE_LACKS, "line")
 
 
 class RichTextarea(forms.Textarea):
@@ -95,14 +102,8 @@ class PictureField(forms.Field):
         """Raise ValidationError with all that lacks."""
         if not _is_begun(value):
             return None
-        asked = {
-            "file": _("Choose the picture's file. To save without a picture, empty its text and its credit."),
-            "text": _("Say what the picture shows, for people who cannot see it."),
-            "credit": _("Say whose work it is: an institution, an organization or a person."),
-            "consent": _("Say whether the people in the picture agreed. If they did not, leave it out."),
-            "checked": _("Confirm that the picture shows no personal data. If it does, leave it out."),
-        }
-        if lacking := [says for part, says in asked.items() if not value[part]]:
+        asked = {"file": _("Choose the picture's file. To save without a picture, empty its text and its credit.")}
+        if lacking := [says for part, says in (asked | PICTURE_LACKS).items() if not value[part]]:
             raise forms.ValidationError(lacking)
         lines = int(value["line"][:9]) if value["line"].isdecimal() else None
         return NewPicture(value["file"], value["text"], value["credit"], value["consent"], is_checked=True, lines=lines)

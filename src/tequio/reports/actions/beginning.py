@@ -17,6 +17,7 @@ from tequio.kit import ids
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import tidy
+from tequio.paper.richtext import list_pictures, replace_pictures
 from tequio.people.models import Jurisdiction
 from tequio.people.policies import coordinates
 from tequio.people.queries import Officer
@@ -176,3 +177,6 @@ def _copy_words(like: Report, draft: Draft) -> None:
     earlier = Draft.objects.get(report=like)
     draft.outline = earlier.outline
     draft.words = {key: one | {"revision": 0, "before": "", "earlier": []} for key, one in earlier.words.items()}
+    for one in draft.words.values():
+        if one.get("is_rich"):  # its pictures stay with the other report
+            one["text"] = replace_pictures(one["text"], {line.reference: None for line in list_pictures(one["text"])})

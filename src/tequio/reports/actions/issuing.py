@@ -10,7 +10,9 @@ from django.db import transaction
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from tequio.kit.actor import Actor
+from tequio.files.actions import forget_file
+from tequio.files.queries import list_kept_pictures
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.reason import take_reason
@@ -113,6 +115,8 @@ class ReportWorkflow(ErasableWorkflow[Report]):
         else:
             Edition.objects.filter(report=item).delete()
             Draft.objects.filter(report=item).delete()
+            for file in list_kept_pictures(item.urn):
+                forget_file(file=file, tenant=item.jurisdiction.urn, actor=SYSTEM, at=at)
 
     @transaction.atomic
     def restore(self, *, item: Report, reason: str, actor: Actor, at: datetime) -> Report:

@@ -9,8 +9,12 @@ from datetime import datetime
 from django.db import transaction
 from django.utils.translation import gettext as _
 
+from tequio.files import queries as files
+from tequio.files.actions import keep_picture
+from tequio.files.queries import examine_first
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
+from tequio.paper.richtext import PictureLine, list_pictures, replace_pictures
 from tequio.paper.writing import tidy_passage
 from tequio.record.actions import audit
 from tequio.reports import events, policies
@@ -21,22 +25,35 @@ from tequio.reports.queries.documents import mark_stamp, write_document
 from tequio.reports.queries.passages import choose_figures, find_writable, mark_figures, mark_text, may_lean, read_words
 from tequio.reports.queries.phases import keep_phases
 from tequio.reports.vocab import LONGEST_PASSAGE, MOST_REMEMBERED
+from tequio.web.editor import NewPicture
 
 _BULLET = re.compile(r"^[•◦▪·\uf0b7] ?(?=\S)", re.MULTILINE)  # as a list is pasted from a word processor
 
 
+@examine_first
 @transaction.atomic
 def write_passage(
-    *, report: Report, key: str, text: str, seen: str = "", beside: str = "", actor: Actor, at: datetime
+    *,
+    report: Report,
+    key: str,
+    text: str,
+    seen: str = "",
+    beside: str = "",
+    picture: NewPicture | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> Report:
     """Write the words of a chapter beside its figures of today; the same words again say that they still hold.
 
-    Raises Refused if somebody else changed them since the wording that `seen` names, or if they may lean on figures
-    that are no longer those that `beside` names.
+    They are in the notation of `paper/richtext.py`, and may get one more `picture`. Raises Refused if somebody else
+    changed them since the wording that `seen` names, or if they may lean on figures that are no longer those that
+    `beside` names.
     """
     report = lock_report(report)
     require(policies.can_write_report(actor, report))
     draft, before = report.draft, report.draft.words.get(key)
+    if picture:
+        text = picture.insert(text, _keep_picture(draft, picture, actor, at).reference)
     _put_words(draft, key, text, seen)
     if beside and beside != mark_figures(draft) and may_lean(draft, key):
         raise Refused(
@@ -51,14 +68,21 @@ def write_passage(
     return report
 
 
+@examine_first
 @transaction.atomic
 def take_passages(
-    *, report: Report, passages: Mapping[str, tuple[str, str, str]], actor: Actor, at: datetime
+    *,
+    report: Report,
+    passages: Mapping[str, tuple[str, str, str]],
+    pictures: Mapping[str, NewPicture | None] | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> Report:
     """Take the words of a file, each with the wording that it replaces and the file's stamp: all, or none.
 
     Whoever wrote in the file may not have seen the figures of today, so what was marked stays marked; and if its
-    data are older, what may lean on a figure is marked.
+    data are older, what may lean on a figure is marked. Of its new `pictures`, by the references that the words have
+    for them, each is kept or left out.
     """
     report = lock_report(report)
     require(policies.can_write_report(actor, report))
@@ -66,10 +90,11 @@ def take_passages(
         return report
     draft = report.draft
     today = mark_stamp(write_document(draft))
+    lines = {name: one and _keep_picture(draft, one, actor, at) for name, one in (pictures or {}).items()}
     for key, (text, seen, stamp) in passages.items():
-        _put_words(draft, key, text, seen)
+        _put_words(draft, key, replace_pictures(text, lines), seen)
         kept = draft.words[key]
-        kept["figures"] = choose_figures(draft, key, kept["text"]) | (kept["figures"] if kept["text"] else {})
+        kept["figures"] = choose_figures(draft, key, read_words(draft, key)) | (kept["figures"] if kept["text"] else {})
         if (kept.pop("is_unchecked", False) or stamp != today) and may_lean(draft, key):
             kept["is_unchecked"] = True
     draft.save()
@@ -123,6 +148,19 @@ def renew_report(*, report: Report, collected: Collected | None = None, actor: A
     return has_moved
 
 
+def _keep_picture(draft: Draft, picture: NewPicture, actor: Actor, at: datetime) -> PictureLine:
+    owner, tenant = draft.report.urn, draft.report.jurisdiction.urn
+    file = keep_picture(picture=picture, owner=owner, licence=draft.licence, tenant=tenant, actor=actor, at=at)
+    return PictureLine(picture.text, file.public_id, picture.credit)
+
+
+def _check_pictures(draft: Draft, text: str) -> None:
+    kept = files.find_pictures(draft.report.urn, text, is_public=False)
+    if strange := [one for one in list_pictures(text) if one.reference not in kept]:
+        said = _("The picture “%(title)s” is not one of this report. Delete its line, and add the picture again.")
+        raise Refused("text", said % {"title": strange[0].text})
+
+
 def _put_words(draft: Draft, key: str, text: str, seen: str) -> None:
     chapter, now, text = find_writable(draft).get(key), read_words(draft, key), _BULLET.sub("- ", tidy_passage(text))
     if chapter is None:
@@ -134,7 +172,8 @@ def _put_words(draft: Draft, key: str, text: str, seen: str) -> None:
         raise Refused("seen", _("Somebody else changed “%(heading)s” meanwhile.") % {"heading": chapter.heading})
     kept = dict(draft.words.get(key) or {"text": "", "figures": {}, "revision": 0, "before": "", "earlier": []})
     if text != now:
+        _check_pictures(draft, text)
         draft.revision += 1
         earlier = [*kept["earlier"], mark_text(now)][-MOST_REMEMBERED:]
-        kept |= {"text": text, "revision": draft.revision, "before": now, "earlier": earlier}
+        kept |= {"text": text, "is_rich": True, "revision": draft.revision, "before": now, "earlier": earlier}
     draft.words[key] = kept | {"heading": chapter.heading}

@@ -15,6 +15,7 @@ from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.reports.models import Draft, Edition
 from tequio.reports.queries.passages import Chapter, list_chapters, read_words
+from tequio.reports.queries.shaping import shape_parts
 from tequio.web.templatetags.tequio import day, thousands
 
 Document = Mapping[str, Any]
@@ -39,7 +40,9 @@ def write_document(draft: Draft, *, with_prompts: bool = False) -> dict[str, Any
         "last_on": json_value(report.last_on),
         "subtitle": " · ".join((report.jurisdiction.name, *unsaid)),
         "revision": draft.revision,
-        "parts": [_write_part(draft, one, with_prompts) for one in chapters if one.key in shown],
+        "parts": shape_parts(
+            report.urn, [_write_part(draft, one, with_prompts) for one in chapters if one.key in shown]
+        ),
     }
 
 

@@ -9,10 +9,11 @@ from django.utils.translation import gettext as _
 from tequio.kit.policy import Refused
 from tequio.reports.models import Draft
 from tequio.reports.queries.collecting import collect_data, count_facts
-from tequio.reports.queries.documents import is_news, mark_draft, write_document
+from tequio.reports.queries.documents import Document, is_news, mark_draft, write_document
 from tequio.reports.queries.passages import find_moved, find_writable
 from tequio.reports.queries.phases import keep_phases
 from tequio.reports.queries.reports import find_edition
+from tequio.reports.queries.shaping import find_own_pictures
 
 
 def check_draft(report: int, seen: str, at: datetime) -> bool:
@@ -32,9 +33,16 @@ def check_draft(report: int, seen: str, at: datetime) -> bool:
         raise Refused(
             None, _("Figures changed since this text was written: %(list)s. Read it first.") % {"list": headings}
         )
-    if not write_document(draft)["parts"]:
-        raise Refused(None, _("This report says nothing yet. Write a chapter first."))
+    _check_parts(write_document(draft))
     return True
+
+
+def _check_parts(document: Document) -> None:
+    if not document["parts"]:
+        raise Refused(None, _("This report says nothing yet. Write a chapter first."))
+    if private := [file.title for file in find_own_pictures(document).values() if file.is_private]:
+        said = _("The picture “%(title)s” is private. Decide whether it may be published, or take it out of the text.")
+        raise Refused(None, said % {"title": private[0]})
 
 
 def _tells_the_same(draft: Draft, today: date) -> bool:

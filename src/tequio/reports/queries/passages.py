@@ -2,7 +2,8 @@
 
 A passage is kept as its `text`, its `heading`, the `figures` that it leans on as they were, the draft's `revision`
 at its last change, the text `before` that, and the hashes of all `earlier` ones. One that `is_unchecked` came in a file
-with older data, whose figures nobody knows any more.
+with older data, whose figures nobody knows any more. One that `is_rich` is in the notation of `paper/richtext.py`; an
+older one is plain, and `read_words` escapes it.
 """
 
 from __future__ import annotations
@@ -15,6 +16,7 @@ from typing import Any, NamedTuple
 from django.utils.translation import gettext as _
 
 from tequio.kit.canonical import encode_document, hash_text
+from tequio.paper.richtext import escape_text, strip_markup
 from tequio.reports.models import Draft
 from tequio.reports.queries.collecting import open_part
 
@@ -77,8 +79,9 @@ def recall_chapter(draft: Draft, key: str) -> Chapter:
 
 
 def read_words(draft: Draft, key: str) -> str:
-    """Return the text of a passage; nothing where nobody wrote."""
-    return str(draft.words.get(key, {}).get("text", ""))
+    """Return the text of a passage in the notation; nothing where nobody wrote."""
+    kept = draft.words.get(key, {})
+    return str(kept["text"]) if kept.get("is_rich") else escape_text(kept.get("text", ""))
 
 
 def mark_text(text: str) -> str:
@@ -106,12 +109,12 @@ def mark_figures(draft: Draft) -> str:
 def may_lean(draft: Draft, key: str) -> bool:
     """Tell whether a passage could lean on a figure that moved: its own part has some, or it holds a number."""
     text = read_words(draft, key)
-    return bool(text and (_find_numbers(text) or choose_figures(draft, key, text)))
+    return bool(text and (_find_numbers(strip_markup(text)) or choose_figures(draft, key, text)))
 
 
 def choose_figures(draft: Draft, key: str, text: str) -> dict[str, list[str]]:
     """Return the figures that a passage leans on: those of its own part, and those of others that it quotes."""
-    quoted = _find_numbers(text)
+    quoted = _find_numbers(strip_markup(text))
     return {
         name: [label, value]
         for name, (label, value) in read_figures(draft).items()
@@ -131,7 +134,7 @@ def _list_moved(passage: dict[str, Any] | None, now: dict[str, list[str]]) -> It
         return
     if passage.get("is_unchecked"):
         yield Moved(_("This text came in a file with older data. Check its figures."), "", "", is_quoted=False)
-    quoted = _find_numbers(passage["text"])
+    quoted = _find_numbers(strip_markup(passage["text"]))
     for name, (label, was) in sorted(passage["figures"].items()):
         if (value := now.get(name, ["", ""])[1]) != was:
             yield Moved(label, was, value, _is_quoted(was, quoted))

@@ -23,6 +23,7 @@ from tequio.record import queries as record
 from tequio.record.queries import Resolved
 from tequio.record.queries.names import resolves_only
 from tequio.reports.models import Edition, Report
+from tequio.reports.queries.shaping import read_plain_words
 from tequio.reports.queries.signed import read_signed
 from tequio.tracking.queries import answered_by
 from tequio.training.queries import all_workshops
@@ -133,6 +134,16 @@ def resolve_urns(urns: Iterable[str]) -> dict[str, Resolved]:
     }
 
 
+def find_report_by_urn(urn: str) -> Report | None:
+    """Return the report that a urn names, whoever may know of it."""
+    return _reports_by_urn([urn]).first()
+
+
+def publishes_picture(report: Report, reference: str) -> bool:
+    """Tell whether a version that everybody reads has a picture among its words: its JSON has a key of that name."""
+    return published_editions().filter(report=report, text__contains=f'"{reference}":"').exists()
+
+
 def findable_reports() -> Source:
     """Return how reports are found by the site search: by their titles and people's words."""
     return Source(kinds={"report": (_("Reports"), 6)}, read=_read_reports, under=_report_under, every=_every_report)
@@ -146,7 +157,7 @@ def _reports_by_urn(urns: Iterable[str]) -> QuerySet[Report]:
 def _read_reports(urns: Iterable[str]) -> Iterator[Document]:
     for one in _reports_by_urn(urns).filter(_IN_SIGHT, state=Publicity.PUBLISHED):
         if edition := find_edition(one):
-            text, place = "\n".join(part["words"] for part in edition.document["parts"]), one.jurisdiction
+            text, place = "\n".join(map(read_plain_words, edition.document["parts"])), one.jurisdiction
             yield Document(one.urn, "report", one.urn, one.title, text, one.get_absolute_url(), place.pk, place.name)
 
 

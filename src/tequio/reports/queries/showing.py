@@ -3,41 +3,42 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from typing import Any
 
-from django.conf import settings
-from django.utils.html import escape, format_html
 from django.utils.safestring import SafeString
-from django.utils.text import Truncator
+from django.utils.translation import gettext as _
 
+from tequio.files import queries as files
 from tequio.files.models import File
-from tequio.kit.part import leads_on
-from tequio.paper.links import split_links
-from tequio.paper.writing import Items, Passage
+from tequio.paper.richtext import PictureLine, Run, escape_text, parse_picture
 from tequio.reports.queries.documents import Document, find_photos
-
-_LONGEST_ADDRESS = 48
+from tequio.reports.queries.shaping import find_own_pictures
+from tequio.web.richtext import Notes, render_line, render_runs, render_text
 
 
 def show_parts(document: Document) -> list[dict[str, Any]]:
     """Return the parts of a document, each with its `passage` and its `blocks` ready for the page."""
-    photos = find_photos(document)
-    return [
-        part
-        | {"depth": part["level"] + 1, "passage": show_passage(part["words"]), "blocks": _show_blocks(part, photos)}
-        for part in document["parts"]
-    ]
+    photos, pictures, notes = find_photos(document), find_own_pictures(document), Notes()
+    shown = []
+    for part in document["parts"]:
+        words, depth = part["words"] if part.get("is_rich") else escape_text(part["words"]), part["level"] + 1
+        passage = render_text(words, pictures=pictures, depth=depth, notes=notes)
+        shown.append(part | {"depth": depth, "passage": passage, "blocks": _show_blocks(part, photos)})
+    return shown
 
 
-def show_passage(text: str) -> list[dict[str, Any]]:
-    """Return people's words as blocks."""
-    return [
-        {"kind": "steps" if one.is_numbered else "points", "lines": list(map(link_addresses, one.items))}
-        if isinstance(one, Items)
-        else {"kind": "paragraph", "text": link_addresses(one.text)}
-        for one in Passage("", text).blocks
-    ]
+def show_change(owner: str, now: str, brought: str, new: Sequence[PictureLine], number: int) -> dict[str, SafeString]:
+    """Return a passage as it is and as a file has it; a picture that is not kept yet is named by its place."""
+    said = _("New picture %(n)s")
+    names = {one.reference: f"*[{said % {'n': n}}]*" for n, one in enumerate(new, 1)}
+    lines = ((line, parse_picture(line)) for line in brought.split("\n"))
+    brought = "\n".join(names.get(picture.reference, line) if picture else line for line, picture in lines)
+    pictures = files.find_pictures(owner, f"{now}\n{brought}", is_public=False)
+    return {
+        side: render_text(text, pictures=pictures, depth=3, notes=Notes(f"{side}{number}"))
+        for side, text in (("now", now), ("brought", brought))
+    }
 
 
 def _show_blocks(part: Mapping[str, Any], photos: Mapping[str, File]) -> list[dict[str, Any]]:
@@ -53,15 +54,16 @@ def _show_blocks(part: Mapping[str, Any], photos: Mapping[str, File]) -> list[di
 
 
 def _show_block(block: Mapping[str, Any], level: int) -> dict[str, Any]:
+    show = _show_rich if block.get("is_rich") else link_addresses
     match block["kind"]:
         case "heading":
             return {"depth": min(level + block["level"] + 1, 6)}
         case "paragraph":
-            return {"text": link_addresses(block["text"])}
+            return {"text": show(block["text"])}
         case "points" | "steps":
-            return {"lines": list(map(link_addresses, block["lines"]))}
+            return {"lines": list(map(show, block["lines"]))}
         case "table":
-            rows = (zip(block["columns"], map(link_addresses, row), strict=True) for row in block["rows"])
+            rows = (zip(block["columns"], map(show, row), strict=True) for row in block["rows"])
             return {"rows": list(map(list, rows))}
         case "picture":  # as an image, a drawing runs no script and brings no style
             return {"source": f"data:image/svg+xml;base64,{b64encode(block['svg'].encode()).decode()}"}
@@ -70,16 +72,8 @@ def _show_block(block: Mapping[str, Any], level: int) -> dict[str, Any]:
 
 def link_addresses(text: str) -> SafeString:
     """Return words as HTML: their lines broken, their addresses as short links."""
-    written = (_link_address(url) if url else escape(words).replace("\n", "<br>") for words, url in split_links(text))
-    return SafeString("".join(written))
+    return render_runs([Run(text)], Notes())
 
 
-def _link_address(address: str) -> str:
-    is_ours = address.startswith(f"{settings.BASE_URL}/")
-    path = address.removeprefix(settings.BASE_URL)
-    url = path if is_ours and path[1:2] not in "/\\" else address
-    words = url.partition("://")[2] if url == address else url
-    if is_ours and not leads_on(url):
-        return escape(words)
-    marks = (' class="url"' if len(words) > _LONGEST_ADDRESS else "") + ("" if is_ours else ' rel="nofollow"')
-    return format_html('<a href="{}"{}>{}</a>', url, SafeString(marks), Truncator(words).chars(_LONGEST_ADDRESS))
+def _show_rich(text: str) -> SafeString:
+    return render_line(text, Notes())  # the site names links, and writes no footnotes

@@ -21,6 +21,7 @@ from tequio.reports.models import Draft
 from tequio.reports.queries import passages
 from tequio.reports.queries.documents import is_news, mark_draft, say_stamp, write_document
 from tequio.reports.queries.reports import find_edition
+from tequio.reports.queries.shaping import shape_parts
 from tequio.reports.queries.showing import show_parts
 from tequio.reports.views.files import answer_document
 from tequio.reports.views.finding import find_own_report
@@ -91,14 +92,14 @@ def write_passage(request: Request, public_id: str, key: str) -> HttpResponse:
     part = {"level": 1, "words": passages.read_words(draft, key), "blocks": chapter.blocks}
     return answer_form(
         request,
-        forms.PassageForm(posted(request), draft=draft, chapter=chapter),
+        forms.PassageForm(posted(request), request.FILES, draft=draft, chapter=chapter),
         partial(actions.write_passage, report=report, key=key),
         title=chapter.heading,
         back=Link(report.title, f"{report.draft_url}#{key}"),
         done=_("Your text was saved."),
         template="reports/passage.html",
         report=report,
-        part=show_parts({"parts": [part]})[0],
+        part=show_parts({"id": report.urn, "parts": shape_parts(report.urn, [part])})[0],
         moved=passages.find_moved(draft).get(key),
         before=draft.words.get(key, {}).get("before"),
     )
