@@ -2,9 +2,15 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
+from collections.abc import Mapping, Sequence
 from datetime import timedelta
+from io import BytesIO
+from pathlib import Path
 from typing import Any
+
+import font_source_sans_pro
+from django.core.files.uploadedfile import SimpleUploadedFile
+from PIL import Image, ImageDraw, ImageFont
 
 from tequio.contributions import actions as contributions
 from tequio.contributions.matrix import actions as matrix
@@ -16,10 +22,13 @@ from tequio.drafting.groups import actions as groups
 from tequio.drafting.margins import actions as margins
 from tequio.drafting.marks import read_marks, write_marks
 from tequio.drafting.models import Document, Wording
+from tequio.files.vocab import Consent
 from tequio.people.models import Institution
 from tequio.plans.models import ActionPlan, Commitment
+from tequio.web.editor import NewPicture
 
 Told = Mapping[str, Any]
+_FONT = Path(font_source_sans_pro.__file__).with_name("files") / "SourceSansPro-Semibold.ttf"
 
 
 def tell_document(plan: ActionPlan, told: Told, who: Told) -> None:
@@ -43,6 +52,25 @@ def tell_edits(plan: ActionPlan, told: Told, who: Told) -> None:
             raise LookupError(before)
         text = head + after + tail
     actions.save_text(document=document, lines=read_marks(text), **who)
+
+
+def tell_diagram(plan: ActionPlan, told: Told, who: Told) -> None:
+    """Add a drawing of some steps at the end of the working copy."""
+    document, upload = _find_document(plan, told), SimpleUploadedFile("pasos.png", _draw_steps(told["steps"]))
+    picture = NewPicture(upload, told["text"], told["credit"], Consent.NOBODY, is_checked=True)
+    text = picture.insert(write_marks(queries.lines_of(queries.working_copy(document))), "new")
+    actions.save_text(document=document, lines=read_marks(text), pictures={"new": picture}, **who)
+
+
+def _draw_steps(steps: Sequence[str]) -> bytes:
+    picture, written = Image.new("RGB", (400 * len(steps), 200), "white"), BytesIO()
+    pen, font = ImageDraw.Draw(picture), ImageFont.truetype(_FONT, 40)
+    for at, step in enumerate(steps):
+        corners = ((10, 30), (350, 30), (400, 100), (350, 170), (10, 170), (60, 100))
+        pen.polygon([(395 * at + x, y) for x, y in corners], "#1f3f6e")
+        pen.text((395 * at + 215, 100), step, "white", font, anchor="mm")
+    picture.save(written, "PNG")
+    return written.getvalue()
 
 
 def tell_draft(plan: ActionPlan, told: Told, who: Told) -> None:
@@ -122,6 +150,7 @@ def _find_point(document: Document, words: str) -> Point:
 TELLERS = {
     "document": tell_document,
     "edits": tell_edits,
+    "diagram": tell_diagram,
     "draft": tell_draft,
     "phase": tell_phase,
     "focus_group": tell_focus_group,

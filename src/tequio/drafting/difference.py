@@ -10,12 +10,14 @@ import re
 from bisect import bisect_left
 from collections import Counter, defaultdict, deque
 from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import replace
 from difflib import SequenceMatcher
 from functools import cached_property
 from itertools import pairwise
 from typing import NamedTuple
 
-from tequio.drafting.vocab import Line, Style
+from tequio.drafting.shapes import spell_with_addresses
+from tequio.drafting.vocab import HEADINGS, Line
 from tequio.kit.text import fold
 
 SAME, ADDED, REMOVED, CHANGED = "same", "added", "removed", "changed"
@@ -52,8 +54,15 @@ class Change(NamedTuple):
     def runs(self) -> list[Run]:
         """Its words, with what became of each."""
         if self.before is None:
-            return [Run(self.kind, self.line.text)]
-        return compare_words(self.before.text, self.line.text)
+            return [Run(self.kind, spell_with_addresses(self.line))]
+        return compare_words(spell_with_addresses(self.before), spell_with_addresses(self.line))
+
+    @property
+    def is_reshaped(self) -> bool:
+        """Whether it says the same in another shape, or of another picture."""
+        if self.before is None or self.before.shaped == self.line.shaped:
+            return False
+        return spell_with_addresses(self.before) == spell_with_addresses(self.line)
 
 
 class Place(NamedTuple):
@@ -78,7 +87,7 @@ def align(old: Sequence[Line], new: Sequence[Line]) -> list[Line]:
     pairs.join_alike(with_repeated=True)
     pairs.join_in_place()
     anchors = {at: old[source].anchor for at, source in pairs.source.items()} | pairs.given
-    return [Line(line.style, line.text, anchors.get(at, "")) for at, line in enumerate(new)]
+    return [replace(line, anchor=anchors.get(at, "")) for at, line in enumerate(new)]
 
 
 class _Pairs:
@@ -146,7 +155,7 @@ class _Pairs:
             if source not in self.free_old or known.get(at + 1) != source + 1:
                 continue
             was, now = self.old[source], self.new[at]
-            is_title = was.style == now.style and now.style in (Style.HEADING, Style.SUBHEADING)
+            is_title = was.style == now.style and now.style in HEADINGS
             if is_title or _Words(self.now[at]).likeness(_Words(self.was[source])) >= _ALIKE_IN_PLACE:
                 self.join(source, at)
 
@@ -209,7 +218,7 @@ def compare(old: Sequence[Line], new: Sequence[Line]) -> list[Change]:
             changes.append(Change(ADDED, line))
             continue
         before = old[source]
-        kind = SAME if (before.style, before.text) == (line.style, line.text) else CHANGED
+        kind = SAME if before == line else CHANGED
         changes += [Change(kind, line, before, source not in still), *removed.get(source, ())]
     return changes
 

@@ -15,6 +15,7 @@ from tequio.drafting.difference import align
 from tequio.drafting.marks import read_marks, write_marks
 from tequio.drafting.merging import merge_texts, take_fingerprints
 from tequio.drafting.models import Document
+from tequio.drafting.shapes import find_picture
 from tequio.drafting.vocab import (
     LONGEST_CHANGES,
     LONGEST_SUMMARY,
@@ -25,12 +26,16 @@ from tequio.drafting.vocab import (
     Line,
     Phase,
 )
+from tequio.files.vocab import Consent
 from tequio.kit.policy import Refused
 from tequio.people.models import Institution, Jurisdiction
 from tequio.plans.models import Commitment
 from tequio.plans.vocab import State
+from tequio.web.editor import NewPicture, PictureField, RichTextarea
 from tequio.web.fields import DayInput, NumberField, list_box
 from tequio.web.forms import RefusableForm, reason_field
+
+_ADDED = "new-picture"  # its reference until it is kept
 
 
 class DetailsForm(RefusableForm):
@@ -103,12 +108,13 @@ class TextForm(RefusableForm):
     Where both changed the same paragraph nothing is saved: the box comes back with both wordings, the `clashes`.
     """
 
-    text = forms.CharField(label=_("Text"), widget=forms.Textarea, required=False)
+    text = forms.CharField(label=_("Text"), widget=RichTextarea, required=False)
+    picture = PictureField(consents=Consent.choices)
     seen = forms.CharField(widget=forms.HiddenInput, required=False, max_length=13 * MOST_PARAGRAPHS)
 
-    def __init__(self, data: Any = None, *, saved: Sequence[Line], rows: int) -> None:
+    def __init__(self, data: Any = None, *, saved: Sequence[Line], rows: int, files: Any = None) -> None:
         initial = {"text": write_marks(saved), "seen": "-".join(take_fingerprints(saved))}
-        super().__init__(data.copy() if data is not None else None, initial=initial)
+        super().__init__(data.copy() if data is not None else None, files, initial=initial)
         self.fields["text"].widget.attrs |= {"rows": rows, "lang": "es"}
         self.fields["text"].is_needed = True  # type: ignore[attr-defined]
         self.saved = saved
@@ -120,17 +126,24 @@ class TextForm(RefusableForm):
         """Whether somebody else saved while it was open."""
         return bool(self.cleaned_data["seen"] != self.initial["seen"])
 
+    @property
+    def pictures(self) -> dict[str, NewPicture]:
+        """The picture that was added, by the reference that its line has."""
+        return {_ADDED: added} if (added := self.cleaned_data["picture"]) else {}
+
     def clean(self) -> None:
         """Read the marks, and join the work of both."""
         if self.errors:
             return
-        typed, seen = read_marks(self.cleaned_data["text"]), self.cleaned_data["seen"]
+        text, added = self.cleaned_data["text"], self.cleaned_data["picture"]
+        typed, seen = read_marks(added.insert(text, _ADDED) if added else text), self.cleaned_data["seen"]
         if len(typed) > MOST_PARAGRAPHS:  # its action says so
             self.lines = typed
             return
         self.lines, self.clashes = merge_texts(seen.split("-") if seen else [], self.saved, typed)
         if self.clashes:
-            self.data["text"], self.data["seen"] = write_marks(self.lines), self.initial["seen"]  # type: ignore[index]
+            kept = [one for one in self.lines if not ((found := find_picture(one)) and found.reference == _ADDED)]
+            self.data["text"], self.data["seen"] = write_marks(kept), self.initial["seen"]  # type: ignore[index]
             raise forms.ValidationError(
                 _("Somebody else changed the same paragraphs. Both wordings are in the box: keep one, and save again.")
             )
@@ -139,9 +152,9 @@ class TextForm(RefusableForm):
 class ParagraphForm(TextForm):
     """One paragraph of the working copy, which may become several or none."""
 
-    def __init__(self, data: Any = None, *, whole: Sequence[Line], anchor: str) -> None:
+    def __init__(self, data: Any = None, *, whole: Sequence[Line], anchor: str, files: Any = None) -> None:
         saved = [one for one in whole if one.anchor == anchor]
-        super().__init__(data, saved=saved, rows=8)
+        super().__init__(data, saved=saved, rows=8, files=files)
         self.fields["text"].help_text = _("A new line begins another paragraph. An empty box removes this one.")
         self.whole, self.place = whole, whole.index(saved[0]) if saved else None
 

@@ -2,7 +2,9 @@
 
     # Heading            - Item of a list        | A row | of a table |
     ## Subheading        1. Numbered item        ? Exercise
+    ### Third level
 
+Inside a line, and for a picture, holds the notation of `paper/richtext.py`.
 A backslash before a mark keeps it as words. Reading what was written gives the same lines, but for their anchors.
 """
 
@@ -11,15 +13,18 @@ from __future__ import annotations
 import re
 from collections.abc import Iterable
 
-from tequio.drafting.vocab import Line, Style
+from tequio.drafting.shapes import find_picture, may_shape, shape_line, write_cells
+from tequio.drafting.vocab import HEADINGS, Line, Style
 from tequio.kit.text import tidy
+from tequio.paper.richtext import parse_picture
 
 _BLANKS = re.compile("[ \ufeff\t\n\r\x0b\x0c\x85\u2028\u2029]+")
 _BREAKS = re.compile("[\n\r\x0b\x0c\x85\u2028\u2029]")
-_SIGNS = {Style.HEADING: "#", Style.SUBHEADING: "##", Style.ITEM: "-", Style.EXERCISE: "?"}
+_SIGNS = {Style.HEADING: "#", Style.SUBHEADING: "##", Style.MINOR: "###", Style.ITEM: "-", Style.EXERCISE: "?"}
 # A list that is pasted from a word processor brings its bullets, some from the private letters of a font.
 _MARKS = (
-    (Style.SUBHEADING, re.compile(r"#{2,6}\s")),
+    (Style.MINOR, re.compile(r"#{3,6}\s")),
+    (Style.SUBHEADING, re.compile(r"##\s")),
     (Style.HEADING, re.compile(r"#\s")),
     (Style.ITEM, re.compile(r"[-*–]\s|[•▪◦·\uf0a7\uf0b7]")),
     (Style.EXERCISE, re.compile(r"\?\s")),
@@ -32,13 +37,18 @@ _RULE = re.compile(r"\|(:?-+:?\|)+")  # below the header of a table in Markdown
 
 def tidy_lines(lines: Iterable[Line]) -> list[Line]:
     """Return lines as they are kept: each without breaks, doubled spaces or controls, and none that is empty."""
-    tidied = (
-        Line(one.style, "\t".join(map(_tidy_words, one.text.split("\t"))), one.anchor)
-        if one.style == Style.ROW
-        else Line(one.style, _tidy_words(one.text), one.anchor)
-        for one in lines
-    )
-    return [one for one in tidied if one.text]
+    return [one for one in map(_tidy_line, lines) if one.text or one.shaped]
+
+
+def _tidy_line(line: Line) -> Line:
+    if line.shaped:
+        line = shape_line(Line(line.style, "", line.anchor, _tidy_cells(line.style, line.shaped)))
+    style = Style.TEXT if line.style == Style.PICTURE and not find_picture(line) else line.style
+    return Line(style, _tidy_cells(line.style, line.text), line.anchor, line.shaped)
+
+
+def _tidy_cells(style: str, text: str) -> str:
+    return "\t".join(map(_tidy_words, text.split("\t"))) if style == Style.ROW else _tidy_words(text)
 
 
 def _tidy_words(text: str) -> str:
@@ -49,11 +59,19 @@ def read_marks(text: str) -> list[Line]:
     """Read what somebody typed or pasted. Empty lines say nothing, and cells between tabs are a row."""
     lines: list[Line] = []
     for typed in _BREAKS.split(text.replace("\ufeff", " ")):
-        lines += tidy_lines([_read_line(tidy(typed), lines[-1].style if lines else "")])
+        lines += _read_line(tidy(typed), lines[-1].style if lines else "")
     return lines
 
 
-def _read_line(typed: str, before: str) -> Line:
+def _read_line(typed: str, before: str) -> list[Line]:
+    """Return the line that was typed, if it says anything."""
+    found = _split_mark(typed, before)
+    return tidy_lines([Line(found.style, "", shaped=found.text) if may_shape(found.text) else found])
+
+
+def _split_mark(typed: str, before: str) -> Line:
+    if parse_picture(typed):
+        return Line(Style.PICTURE, typed)
     if typed.startswith("\\") and _is_marked(typed):
         return Line(Style.TEXT, typed[1:])
     for style, mark in _MARKS:
@@ -91,16 +109,19 @@ def write_marks(lines: Iterable[Line]) -> str:
 
 
 def _write_line(line: Line, before: str, number: int) -> str:
+    words = "\t".join(write_cells(line))
+    if line.style == Style.PICTURE:
+        return words
     if line.style == Style.ROW:
-        return "| " + line.text.replace("|", "\\|").replace("\t", " | ") + " |"
+        return "| " + words.replace("|", "\\|").replace("\t", " | ") + " |"
     if line.style == Style.STEP:
-        return f"{number}. {line.text}"
+        return f"{number}. {words}"
     if line.style != Style.TEXT:
-        return f"{_SIGNS[Style(line.style)]} {line.text}"
-    is_plain = _read_line(line.text, before) == Line(Style.TEXT, line.text)
-    return line.text if is_plain else f"\\{line.text}"
+        return f"{_SIGNS[Style(line.style)]} {words}"
+    is_plain = _read_line(words, before) == [Line(Style.TEXT, line.text, shaped=line.shaped)]
+    return words if is_plain or not _is_marked(words) else f"\\{words}"
 
 
 def write_prose(lines: Iterable[Line]) -> str:
     """Return the sentences of a text, to tell how easily it is read: titles and cells would count as short ones."""
-    return "\n\n".join(one.text for one in lines if one.style not in (Style.HEADING, Style.SUBHEADING, Style.ROW))
+    return "\n\n".join(one.text for one in lines if one.style not in (*HEADINGS, Style.ROW, Style.PICTURE))

@@ -22,7 +22,7 @@ class Merged(NamedTuple):
 
 def take_fingerprints(lines: Iterable[Line]) -> list[str]:
     """Name each line by what it is and says."""
-    return [sha256(f"{one.style} {one.text}".encode()).hexdigest()[:12] for one in lines]
+    return [sha256(f"{one.style} {one.text}{one.shaped}".encode()).hexdigest()[:12] for one in lines]
 
 
 class _Edits:

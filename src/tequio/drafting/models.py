@@ -149,6 +149,8 @@ class Draft(Publishable):
     is_withdrawn = models.BooleanField(default=False)
     # How easily it is read, on the INFLESZ scale; none of a text that is too short to tell.
     ease = models.FloatField(null=True, blank=True)
+    # The pictures that it was issued with: the SHA-256 of each public copy, by its reference.
+    pictures = models.JSONField(default=dict, blank=True)
 
     class Meta:
         ordering = ["number"]
@@ -206,6 +208,8 @@ class Wording(models.Model):
     position = models.PositiveIntegerField()
     style = models.CharField(max_length=12, choices=Style.choices, default=Style.TEXT)
     text = models.TextField()
+    # The same with its bold, links and footnotes, or its picture; empty for plain words.
+    shaped = models.TextField(blank=True, default="")
 
     class Meta:
         ordering = ["position"]
@@ -217,4 +221,4 @@ class Wording(models.Model):
     @property
     def line(self) -> Line:
         """It, apart from its draft; needs the paragraph at hand."""
-        return Line(self.style, self.text, self.paragraph.public_id)
+        return Line(self.style, self.text, self.paragraph.public_id, self.shaped)

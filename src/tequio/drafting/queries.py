@@ -15,7 +15,9 @@ from tequio.contributions.models import Thread
 from tequio.contributions.vocab import Purpose
 from tequio.drafting.events import PhaseChanged
 from tequio.drafting.models import Authorship, Document, Draft, Wording
-from tequio.drafting.vocab import Line, Phase
+from tequio.drafting.vocab import Line, Phase, Style
+from tequio.files import queries as files
+from tequio.files.models import File
 from tequio.kit import finding
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
@@ -129,7 +131,24 @@ def lines_of(draft: Draft | None) -> list[Line]:
     """Return the paragraphs of a draft in their order, with their anchors; one query."""
     if draft is None:
         return []
-    return [Line(*row) for row in draft.wordings.values_list("style", "text", "paragraph__public_id")]
+    return [Line(*row) for row in draft.wordings.values_list("style", "text", "paragraph__public_id", "shaped")]
+
+
+def find_pictures(document: Document, lines: Iterable[Line], *, is_public: bool) -> dict[str, File]:
+    """Return the pictures of some lines by their reference; for the public, no private one. No query without any."""
+    named = "\n".join(one.shaped for one in lines if one.style == Style.PICTURE)
+    return files.find_pictures(document.urn, named, is_public=is_public)
+
+
+def find_illustrated(urn: str, actor: Actor) -> files.Illustrated | None:
+    """Say who sees the pictures of a document: its authors, and everybody those of a draft that stands."""
+    if not (asked := _ids_of("document", [urn])):
+        return None
+    if (document := Document.objects.filter(public_id__in=asked).select_related("jurisdiction").first()) is None:
+        return None
+    shown = {name for named in issued_drafts(document).values_list("pictures", flat=True) for name in named}
+    is_author = authored_documents(actor).filter(pk=document.pk).exists()
+    return files.Illustrated(document.title, document.address("workbench"), is_author, shown.__contains__)
 
 
 def thread_of(document: Document) -> Thread | None:
@@ -176,7 +195,11 @@ def write_draft(draft: Draft) -> tuple[str, str]:
         "id": draft.urn,
         "document": draft.document.urn,
         **{name: json_value(getattr(draft, name)) for name in own},
-        "paragraphs": [{"id": one.anchor, "style": one.style, "text": one.text} for one in lines_of(draft)],
+        "paragraphs": [
+            {"id": one.anchor, "style": one.style, "text": one.text, **({"shaped": one.shaped} if one.shaped else {})}
+            for one in lines_of(draft)
+        ],
+        **({"pictures": draft.pictures} if draft.pictures else {}),
     }
     return encode_document(told)
 

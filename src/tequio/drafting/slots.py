@@ -17,6 +17,7 @@ from tequio.drafting.exercises.queries import offer_exercises
 from tequio.drafting.groups import slots as groups
 from tequio.drafting.lists import DOCUMENTS
 from tequio.drafting.margins import slots as margins
+from tequio.files import queries as files
 from tequio.gatherings import queries as gatherings
 from tequio.gatherings.models import Gathering
 from tequio.kit import finding
@@ -51,6 +52,7 @@ def fill() -> None:
     people.duties.add_if_used(list_duties)
     record.resolvers.add(queries.resolve_urns)
     contributed.responsible.add(queries.find_authors)
+    files.illustrated.add(queries.find_illustrated)
     gatherings.panels.add(list_consolidated)
     guide_exercises.add(offer_exercises)
     margins.fill()

@@ -33,20 +33,30 @@ class Style(models.TextChoices):
 
     HEADING = "heading", _("Heading")
     SUBHEADING = "subheading", _("Subheading")
+    MINOR = "minor", _("Heading of the third level")
     TEXT = "text", _("Paragraph")
     ITEM = "item", _("Item of a list")
     STEP = "step", _("Numbered item")
     ROW = "row", _("Row of a table")
     EXERCISE = "exercise", _("Exercise")
+    PICTURE = "picture", _("Picture")
+
+
+HEADINGS = (Style.HEADING, Style.SUBHEADING, Style.MINOR)  # from the first level to the third
 
 
 @dataclass(frozen=True)
 class Line:
-    """A paragraph on its way into or out of a draft. `anchor` is its public id; empty while it has none."""
+    """A paragraph on its way into or out of a draft. `anchor` is its public id; empty while it has none.
+
+    `text` is plain, and ends with its footnotes: what is quoted, searched and compared. One that is more than plain
+    words is also `shaped`, cell by cell in the notation of `paper/richtext.py`; its text then follows from that.
+    """
 
     style: str
     text: str
     anchor: str = ""
+    shaped: str = ""
 
 
 LONGEST_TITLE = 250

@@ -15,7 +15,9 @@ from tequio.drafting.actions._locking import lock_document
 from tequio.drafting.actions.issuing import issue_draft
 from tequio.drafting.models import Document, Draft
 from tequio.drafting.vocab import LONGEST_SUMMARY, LONGEST_TITLE, MOST_ALIASES, OF_THE_EDITION, Genre, Phase
-from tequio.kit.actor import Actor
+from tequio.files.actions import forget_file
+from tequio.files.queries import list_kept_pictures
+from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import Decision, Refused, require
 from tequio.kit.text import fold, tidy
 from tequio.people.actions import Workflow
@@ -45,6 +47,10 @@ class DocumentWorkflow(Workflow[Document]):
         else:
             _fill_document(item, {"authors": (), **values})
             Draft.objects.create(document=item, number=1)
+
+    def prepare(self, item: Document, step: str, actor: Actor, at: datetime) -> None:
+        for file in list_kept_pictures(item.urn) if step == "delete" else ():
+            forget_file(file=file, tenant=item.jurisdiction.urn, actor=SYSTEM, at=at)
 
     def hash_words(self, item: Document) -> str:
         return queries.write_details(item)[1]

@@ -172,7 +172,7 @@ def shorten_phase(*, document: Document, closes_on: date, reason: str, actor: Ac
 
 def _begin_working_copy(draft: Draft) -> None:
     copy = Draft.objects.create(document=draft.document, number=draft.number + 1)
-    rows = draft.wordings.values("paragraph_id", "position", "style", "text")
+    rows = draft.wordings.values("paragraph_id", "position", "style", "text", "shaped")
     Wording.objects.bulk_create(Wording(draft=copy, **row) for row in rows)
 
 
@@ -188,6 +188,8 @@ def _freeze_draft(document: Document, draft: Draft, changes: str, at: datetime) 
         raise Refused("changes", _("Say what changed since the draft before: it is published with this one."))
     if len(draft.changes) > LONGEST_CHANGES:
         raise Refused("changes", _("Shorten this to %(most)s characters.") % {"most": LONGEST_CHANGES})
+    pictures = queries.find_pictures(document, lines, is_public=False)
+    draft.pictures = {reference: file.public_copy_id for reference, file in pictures.items()}
     score = measure(write_prose(lines)).inflesz
     draft.sha256, draft.ease = queries.write_draft(draft)[1], score.value if score else None
     draft.save()

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
 
@@ -13,25 +13,42 @@ from tequio.drafting import difference, events, policies, queries
 from tequio.drafting.actions._locking import lock_document, take_working_copy
 from tequio.drafting.marks import tidy_lines
 from tequio.drafting.models import Document, Draft, Paragraph, Wording
+from tequio.drafting.shapes import find_picture, rename_pictures
 from tequio.drafting.vocab import LONGEST_DOCUMENT, LONGEST_PARAGRAPH, MOST_PARAGRAPHS, Line, Style
+from tequio.files.actions import keep_picture
+from tequio.files.queries import examine_first
+from tequio.files.vocab import MOST_PICTURES
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
 from tequio.record.actions import audit
+from tequio.web.editor import NewPicture
 
 
+@examine_first
 @transaction.atomic
 def save_text(
-    *, document: Document, lines: Sequence[Line], revision: int | None = None, actor: Actor, at: datetime
+    *,
+    document: Document,
+    lines: Sequence[Line],
+    pictures: Mapping[str, NewPicture] | None = None,
+    revision: int | None = None,
+    actor: Actor,
+    at: datetime,
 ) -> Document:
     """Make some lines the whole working copy of a document; the same again changes nothing.
 
     A line keeps the anchor that it brings, if that is this document's; the others take that of the paragraph that they
-    continue. Raises Refused if somebody else saved since `revision`, or for more than a document holds.
+    continue. `pictures` are kept with it, each by the reference that the lines give it meanwhile. Raises Refused if
+    somebody else saved since `revision`, for more than a document holds, or for a picture that is not its own.
     """
     document = lock_document(document)
     require(policies.can_write(actor, document))
     copy, lines = take_working_copy(document, revision), tidy_lines(lines)
     _check_lines(lines)
+    whose = {"owner": document.urn, "tenant": document.jurisdiction.urn}
+    kept = {name: keep_picture(picture=one, **whose, actor=actor, at=at) for name, one in (pictures or {}).items()}
+    lines = rename_pictures(lines, {name: file.public_id for name, file in kept.items()})
+    _check_pictures(document, lines)
     before = queries.lines_of(copy)
     lines = _find_anchors(document, before, lines)
     if lines == before:
@@ -56,7 +73,7 @@ def discard_changes(*, document: Document, revision: int | None = None, actor: A
 
 
 def _check_lines(lines: Sequence[Line]) -> None:
-    if len(lines) > MOST_PARAGRAPHS or sum(len(one.text) for one in lines) > LONGEST_DOCUMENT:
+    if len(lines) > MOST_PARAGRAPHS or sum(len(one.shaped or one.text) for one in lines) > LONGEST_DOCUMENT:
         said = _("A document holds up to %(most)s paragraphs and %(longest)s characters: divide it in two.")
         raise Refused("text", said % {"most": f"{MOST_PARAGRAPHS:,}", "longest": f"{LONGEST_DOCUMENT:,}"})
     for one in lines:
@@ -65,6 +82,22 @@ def _check_lines(lines: Sequence[Line]) -> None:
         if len(one.text) > LONGEST_PARAGRAPH:
             said = _("The paragraph that begins “%(start)s…” has more than %(most)s characters: divide it.")
             raise Refused("text", said % {"start": one.text[:40], "most": f"{LONGEST_PARAGRAPH:,}"})
+
+
+def _check_pictures(document: Document, lines: Sequence[Line]) -> None:
+    named = [picture for one in lines if (picture := find_picture(one))]
+    if len(named) > MOST_PICTURES:
+        raise Refused(
+            "text", _("A document holds up to %(most)s pictures: divide it in two.") % {"most": MOST_PICTURES}
+        )
+    known = queries.find_pictures(document, lines, is_public=False)
+    for picture in named:
+        if picture.reference not in known:
+            said = _("This document has no picture “%(name)s”. Delete that line, and add the picture again.")
+            raise Refused("text", said % {"name": picture.reference})
+        if not picture.text:
+            said = _("Write between the square brackets what the picture “%(name)s” shows.")
+            raise Refused("text", said % {"name": picture.reference})
 
 
 def _find_anchors(document: Document, before: Sequence[Line], lines: Sequence[Line]) -> list[Line]:
@@ -88,6 +121,7 @@ def _keep_lines(document: Document, copy: Draft, lines: Sequence[Line]) -> event
             position=position,
             style=one.style,
             text=one.text,
+            shaped=one.shaped,
         )
         for position, one in enumerate(lines, start=1)
     )

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from datetime import datetime
 from itertools import groupby
@@ -16,14 +16,18 @@ from tequio.drafting.exchange.vocab import LANGUAGE, MOST_IN_FILE, SIGN
 from tequio.drafting.margins import queries as margins
 from tequio.drafting.margins.queries import Comment
 from tequio.drafting.models import Draft
-from tequio.drafting.queries import issued_drafts, lines_of
-from tequio.drafting.vocab import Line, Style
+from tequio.drafting.queries import find_pictures, issued_drafts, lines_of
+from tequio.drafting.shapes import find_picture
+from tequio.drafting.vocab import HEADINGS, Line, Style
+from tequio.files.queries import read_pictures
 from tequio.kit.articles import fill_sentence
 from tequio.kit.days import write_day
 from tequio.paper import typeset, writing
 from tequio.paper.manuscripts.parts import Manuscript, Note, Part
 from tequio.paper.manuscripts.to_docx import write_word_copy
 from tequio.paper.manuscripts.to_odt import write_open_copy
+from tequio.paper.richtext import escape_text
+from tequio.people.queries import make_letterhead
 
 _OPENING = 90  # characters of a paragraph that name it in the annex
 
@@ -37,6 +41,7 @@ class _Edition:
     comments: list[Comment]
     legend: str
     address: str
+    pictures: Mapping[str, bytes]
 
     @property
     def title(self) -> str:
@@ -58,7 +63,9 @@ def write_file(draft: Draft, shape: str, *, with_comments: bool, address: str, a
             if len(shown) > MOST_IN_FILE:
                 said = _("This file has the first %(some)s of %(all)s contributions. The matrix has them all.")
                 legend += "\n" + said % {"some": f"{MOST_IN_FILE:,}", "all": f"{len(shown):,}"}
-        edition = _Edition(draft, lines_of(draft), comments, legend, address)
+        lines = lines_of(draft)
+        pictures = read_pictures(find_pictures(draft.document, lines, is_public=draft.is_issued))
+        edition = _Edition(draft, lines, comments, legend, address, pictures)
         if shape == "pdf":
             return typeset.pdf(_build_paper(edition, draft.issued_at or at))
         return (write_word_copy if shape == "docx" else write_open_copy)(_build_manuscript(edition))
@@ -80,10 +87,11 @@ def _build_manuscript(edition: _Edition) -> Manuscript:
     return Manuscript(
         edition.title,
         LANGUAGE,
-        tuple(Part(one.style, one.text, one.anchor) for one in edition.lines),
+        tuple(Part(one.style, one.text, one.anchor, one.shaped) for one in edition.lines),
         f"{edition.legend}\n{edition.address}",
         write_label(edition.draft),
         tuple(map(_build_note, edition.comments)),
+        edition.pictures,
     )
 
 
@@ -140,31 +148,53 @@ def _build_paper(edition: _Edition, at: datetime) -> writing.Paper:
         dated=place.day_of(at).isoformat(),
         header=f"{place.name} · {edition.draft.label}",
         footer=edition.title,
-        blocks=(writing.Paragraph(edition.legend, "note"), *_lay_text(edition.lines), *_lay_annex(edition)),
+        blocks=(
+            writing.Paragraph(edition.legend, "note"),
+            *_lay_text(edition.lines, edition.pictures),
+            *_lay_annex(edition),
+        ),
         address=edition.address,
+        letterhead=make_letterhead(place, day=place.day_of(at), version=edition.draft.label),
     )
 
 
-def _lay_text(lines: Sequence[Line]) -> Iterator[writing.Block]:
+def _lay_text(lines: Sequence[Line], pictures: Mapping[str, bytes]) -> Iterator[writing.Block]:
     has_heading = False  # an accessible PDF skips no level
     for style, run in groupby(enumerate(lines, start=1), lambda one: one[1].style):
-        numbered = {number: line.text for number, line in run}
-        texts = tuple(numbered.values())
-        has_heading = has_heading or style == Style.HEADING
-        if style in (Style.HEADING, Style.SUBHEADING):
-            yield from (writing.Heading(text, 2 if has_heading and style != Style.HEADING else 1) for text in texts)
+        numbered = dict(run)
+        is_rich = any(one.shaped for one in numbered.values())
+        texts = {n: _write_shaped(one) if is_rich else one.text for n, one in numbered.items()}
+        if style in HEADINGS:
+            has_heading = has_heading or style == Style.HEADING
+            level = max(HEADINGS.index(style) + has_heading, 1)
+            yield from (writing.Heading(text, level, is_rich) for text in texts.values())
         elif style in (Style.ITEM, Style.STEP):
-            yield writing.Items(texts, is_numbered=style == Style.STEP, cited_as=min(numbered))
+            yield writing.Items(tuple(texts.values()), style == Style.STEP, min(texts), is_rich)
         elif style == Style.ROW:
-            columns = max(text.count("\t") for text in texts) + 1
-            head, *rows = (tuple((text.split("\t") + [""] * columns)[:columns]) for text in texts)
-            yield writing.Table(head, tuple(rows))
-        elif style == Style.EXERCISE:
-            yield from (
-                writing.Paragraph(f"{Style.EXERCISE.label}. {text}", "aside", n) for n, text in numbered.items()
-            )
+            first, *more = texts
+            yield _lay_table([numbered[first].text, *(texts[n] for n in more)], is_rich=is_rich)
+        elif style == Style.PICTURE:
+            yield from (_lay_picture(one, pictures) for one in numbered.values())
         else:
-            yield from (writing.Paragraph(text, cited_as=n) for n, text in numbered.items())
+            opening, look = (f"{Style.EXERCISE.label}. ", "aside") if style == Style.EXERCISE else ("", "plain")
+            yield from (writing.Paragraph(opening + text, look, n, is_rich=is_rich) for n, text in texts.items())
+
+
+def _write_shaped(line: Line) -> str:
+    return line.shaped or "\t".join(map(escape_text, line.text.split("\t")))
+
+
+def _lay_table(texts: Sequence[str], *, is_rich: bool) -> writing.Table:
+    """Its header is plain, with any footnote in brackets: it is repeated on each page."""
+    columns = max(text.count("\t") for text in texts) + 1
+    head, *rows = (tuple((text.split("\t") + [""] * columns)[:columns]) for text in texts)
+    return writing.Table(head, tuple(rows), is_rich=is_rich)
+
+
+def _lay_picture(line: Line, pictures: Mapping[str, bytes]) -> writing.Block:
+    if (picture := find_picture(line)) and picture.reference in pictures:
+        return writing.Photo(pictures[picture.reference], picture.text, picture.text, picture.credit)
+    return writing.Paragraph(f"[{line.text}]", "note")
 
 
 def _lay_annex(edition: _Edition) -> Iterator[writing.Block]:

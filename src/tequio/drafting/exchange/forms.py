@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from base64 import b64encode
+from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import astuple, replace
 from typing import Any
 
@@ -16,12 +17,19 @@ from django.utils.translation import gettext_lazy as _
 from tequio.contributions.vocab import LONGEST_SOURCE, LONGEST_TEXT, Channel, Kind
 from tequio.drafting.exchange.vocab import PDF_SECONDS, Said
 from tequio.drafting.models import Document, Draft
-from tequio.drafting.vocab import Line
+from tequio.drafting.shapes import find_picture
+from tequio.drafting.vocab import LONGEST_PARAGRAPH, Line
+from tequio.files.queries import find_held_upload
+from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Consent
 from tequio.kit import text
+from tequio.kit.actor import Actor
 from tequio.paper.manuscripts.parts import Copy
 from tequio.paper.manuscripts.reading import read_copy, read_pdf_copy
 from tequio.paper.package import MOST_BYTES, Unreadable
 from tequio.paper.pdfs.reader import is_pdf
+from tequio.paper.photos import draw_thumbnail
+from tequio.paper.richtext import PictureLine, write_picture
+from tequio.web.editor import NewPicture
 from tequio.web.fields import list_box
 from tequio.web.forms import RefusableForm
 
@@ -57,7 +65,7 @@ class FileForm(RefusableForm):
             raise forms.ValidationError(gettext(error.reason)) from error
 
     def _read_copy(self, data: bytes) -> Copy:
-        return read_copy(data)
+        return read_copy(data, is_rich=True)
 
 
 class TextFileForm(FileForm):
@@ -70,7 +78,7 @@ class TextFileForm(FileForm):
     )
 
     def _read_copy(self, data: bytes) -> Copy:
-        return read_pdf_copy(data, seconds=PDF_SECONDS) if is_pdf(data) else read_copy(data)
+        return read_pdf_copy(data, seconds=PDF_SECONDS) if is_pdf(data) else super()._read_copy(data)
 
 
 def _seal_found(document: Document, what: str, found: Any) -> str:
@@ -85,20 +93,87 @@ def _open_found(document: Document, what: str, data: QueryDict) -> Any:
 
 
 class TextForm(RefusableForm):
-    """The yes to the text of a file."""
+    """The yes to the text of a file, and what is said of its new pictures. `held` has the ticket of each of those."""
 
     found = forms.CharField(widget=forms.HiddenInput)
+    NEEDED = ("consent", "checked")
 
-    def __init__(self, data: QueryDict | None, document: Document, lines: Sequence[Line] = ()) -> None:
-        sealed = _seal_found(document, "text", [document.revision, [astuple(one) for one in lines]])
-        super().__init__(data, initial={FOUND: sealed})
-        self.document = document
+    def __init__(
+        self,
+        data: QueryDict | None,
+        document: Document,
+        lines: Sequence[Line] = (),
+        held: Mapping[str, str] | None = None,
+        actor: Actor | None = None,
+    ) -> None:
+        found = [document.revision, [astuple(one) for one in lines], held or {}]
+        super().__init__(data, initial={FOUND: _seal_found(document, "text", found)})
+        self.revision, sealed, tickets, *_more = *(found if data is None else _open_found(document, "text", data)), {}
+        self.document, self.lines = document, [Line(*one) for one in sealed]
+        self.uploads = {name: actor and find_held_upload(ticket, actor) for name, ticket in tickets.items()}
+        pictures = ((n, find_picture(one)) for n, one in enumerate(self.lines))
+        self.pictures = {n: one for n, one in pictures if one and one.reference in tickets}
+        for n, one in self.pictures.items():
+            self._ask_about(n, one)
+        if self.pictures:
+            self.fields["consent"] = forms.ChoiceField(
+                label=_("The people in the pictures"), choices=Consent.choices, widget=forms.RadioSelect, required=False
+            )
+            checked = _("I looked at them: they show no personal data, such as a CURP or a voter's card")
+            self.fields["checked"] = forms.BooleanField(label=checked, required=False)
+
+    def _ask_about(self, n: int, picture: PictureLine) -> None:
+        self.fields[f"text_{n}"] = words = forms.CharField(
+            label=_("What it shows: its caption"), initial=picture.text, max_length=LONGEST_PARAGRAPH, required=False
+        )
+        words.is_needed = True  # type: ignore[attr-defined]
+        self.fields[f"credit_{n}"] = forms.CharField(
+            label=_("Its credit or source"), initial=picture.credit, max_length=LONGEST_PARAGRAPH, required=False
+        )
+        self.fields[f"omit_{n}"] = forms.BooleanField(label=_("Leave this picture out"), required=False)
+
+    @property
+    def rows(self) -> Iterator[tuple[str, list[forms.BoundField]]]:
+        """Each new picture, small and in base 64, with its fields."""
+        for n, one in self.pictures.items():
+            small = b""
+            if upload := self.uploads[one.reference]:
+                upload.seek(0)
+                small = draw_thumbnail(upload.read())
+            yield b64encode(small).decode(), [self[f"{name}_{n}"] for name in ("text", "credit", "omit")]
+
+    @property
+    def taken(self) -> list[int]:
+        """The places of the new pictures that are not left out."""
+        return [n for n in self.pictures if not self.cleaned_data[f"omit_{n}"]]
+
+    def clean(self) -> None:
+        """Ask of the pictures that come in what is asked of any that is uploaded."""
+        given = self.cleaned_data
+        if not all(self.uploads[self.pictures[n].reference] for n in self.taken):
+            raise forms.ValidationError(_("The pictures of this file were held for a day only. Upload it again."))
+        asked = {f"text_{n}": _("Say what the picture shows, for people who cannot see it.") for n in self.taken}
+        if self.taken:
+            asked["consent"] = _("Say whether the people in the picture agreed. If they did not, leave it out.")
+            asked["checked"] = _("Confirm that the picture shows no personal data. If it does, leave it out.")
+        for name in [name for name in asked if name in given and not given[name]]:
+            self.add_error(name, asked[name])
 
     @property
     def arguments(self) -> dict[str, Any]:
-        """The lines, and the revision that they were held against."""
-        revision, lines = _open_found(self.document, "text", self.data)  # type: ignore[arg-type]
-        return {"document": self.document, "lines": [Line(*one) for one in lines], "revision": revision}
+        """The lines, their new pictures, and the revision that they were held against."""
+        lines, pictures = dict(enumerate(self.lines)), {}
+        taken = self.taken if self.pictures and self.is_valid() else []
+        authors = ", ".join(one.name for one in self.document.authors.all()) if taken else ""
+        for n, one in self.pictures.items():
+            if n not in taken or not (upload := self.uploads[one.reference]):
+                del lines[n]
+                continue
+            said, credit = self.cleaned_data[f"text_{n}"], self.cleaned_data[f"credit_{n}"]
+            lines[n] = replace(lines[n], shaped=write_picture(PictureLine(said, one.reference, credit)))
+            described = said[:TITLE_LENGTH], (credit or authors)[:CREDIT_LENGTH]
+            pictures[one.reference] = NewPicture(upload, *described, self.cleaned_data["consent"], is_checked=True)
+        return {"document": self.document, "lines": [*lines.values()], "pictures": pictures, "revision": self.revision}
 
 
 class ReviewForm(RefusableForm):

@@ -7,6 +7,8 @@ import textwrap
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
+from functools import cache
+from hashlib import sha256
 from typing import Any
 
 from django.utils import translation
@@ -20,19 +22,28 @@ from tequio.drafting.exchange import queries
 from tequio.drafting.exchange.vocab import LANGUAGE, LOSSES, MOST_AT_ONCE, SIGNED, UNSAID, Said
 from tequio.drafting.models import Document, Draft
 from tequio.drafting.queries import issued_drafts, lines_of, working_copy
+from tequio.drafting.shapes import find_picture
 from tequio.drafting.vocab import LONGEST_DOCUMENT, LONGEST_PARAGRAPH, MOST_PARAGRAPHS, Line, Style
+from tequio.files.queries import list_kept_pictures, read_pictures
+from tequio.files.vocab import MOST_PICTURES
 from tequio.kit.policy import Refused
 from tequio.kit.text import fold, tidy
-from tequio.paper.manuscripts.parts import TITLE, Comment, Copy, Edit, Part
+from tequio.paper.manuscripts.parts import PICTURE, TITLE, Comment, Copy, Edit, Part
+from tequio.paper.manuscripts.shaping import match_pictures, rename_pictures
+from tequio.paper.photos import draw_thumbnail
 
 
 @dataclass(frozen=True)
 class NewText:
-    """The lines of a file, what they change in the working copy, and what to know before they replace it."""
+    """The lines of a file, what they change in the working copy, and what to know before they replace it.
+
+    `pictures` are those that the document does not have yet, by the reference that the lines give them.
+    """
 
     lines: list[Line]
     changes: list[difference.Change]
     warnings: list[str]
+    pictures: Mapping[str, bytes] = field(default_factory=dict, repr=False)
 
 
 @dataclass
@@ -46,15 +57,54 @@ class Review:
 
 def read_text(document: Document, copy: Copy) -> NewText:
     """Read a file as the text of a document, with its tracked changes accepted. Raises Refused if it cannot be one."""
-    old = lines_of(working_copy(document))
+    old, copy = lines_of(working_copy(document)), _drop_damaged(_match_pictures(document, copy))
     lines = list(_anchor_parts(copy.after, old, set(document.paragraphs.values_list("public_id", flat=True))).values())
     if not lines:
         raise Refused("file", _("This file has no text. If its pages are pictures, bring the one that they came from."))
     if long := next((one for one in lines if len(one.text) > LONGEST_PARAGRAPH), None):
         said = _("The paragraph that begins “%(start)s…” has more than %(most)s characters: divide it.")
         raise Refused("file", said % {"start": long.text[:40], "most": f"{LONGEST_PARAGRAPH:,}"})
-    changes = [one for one in difference.compare(old, lines) if one.kind != difference.SAME or one.is_moved]
-    return NewText(lines, changes, [*_warn_of_text(document, copy, old), *_tell_losses(copy, LOSSES)])
+    warnings = [*_warn_of_text(document, copy, old), *_tell_losses(copy, LOSSES)]
+    named = {picture.reference for one in lines if (picture := find_picture(one))}
+    pictures = {name: image for name, image in copy.pictures.items() if name in named}
+    return NewText(lines, list_changes(old, lines), warnings, pictures)
+
+
+def list_changes(old: Sequence[Line], new: Sequence[Line]) -> list[difference.Change]:
+    """Return what became of the paragraphs that did not stay as and where they were."""
+    return [one for one in difference.compare(old, new) if one.kind != difference.SAME or one.is_moved]
+
+
+def _match_pictures(document: Document, copy: Copy) -> Copy:
+    """Give their own references to the pictures that the document has: as they were brought, or as they went out."""
+    kept = list_kept_pictures(document.urn) if copy.pictures else []
+    originals = {file.original_id: file.public_id for file in kept}
+    known = {name: originals.get(sha256(image).hexdigest(), "") for name, image in copy.pictures.items()}
+    others = {name: image for name, image in copy.pictures.items() if not known[name]}
+    for file in kept:
+        found = match_pictures(others, read_pictures({file.public_id: file})) if others else {}
+        known, others = known | found, {name: image for name, image in others.items() if name not in found}
+    names = {name: reference for name, reference in known.items() if reference}
+    before, after = (
+        tuple(replace(one, shaped=rename_pictures(one.shaped, names)) if one.style == PICTURE else one for one in found)
+        for found in (copy.before, copy.after)
+    )
+    return replace(copy, before=before, after=after, pictures=others)
+
+
+def _drop_damaged(copy: Copy) -> Copy:
+    """Leave only the words of the pictures that cannot be opened. Raises Refused for more than a document holds."""
+    if sum(one.style == PICTURE for one in copy.after) > MOST_PICTURES:
+        raise Refused(
+            "file", _("A document holds up to %(most)s pictures: divide it in two.") % {"most": MOST_PICTURES}
+        )
+    after, losses = list(copy.after), Counter(copy.losses)
+    is_whole = cache(lambda name: name not in copy.pictures or bool(draw_thumbnail(copy.pictures[name])))
+    for at, one in enumerate(after):
+        if (picture := find_picture(Line(one.style, "", shaped=one.shaped))) and not is_whole(picture.reference):
+            after[at] = Part(Style.TEXT, f"{picture.text} {picture.credit}", one.anchor)
+            losses["picture-not-read"] += 1
+    return replace(copy, after=tuple(after), losses=losses)
 
 
 def _anchor_parts(parts: Sequence[Part], old: Sequence[Line], known: set[str]) -> dict[int, Line]:
@@ -62,14 +112,15 @@ def _anchor_parts(parts: Sequence[Part], old: Sequence[Line], known: set[str]) -
 
     Word processors let a bookmark slip to the next paragraph: words that did not change are believed before it.
     """
-    if len(parts) > MOST_PARAGRAPHS + 1 or sum(len(one.text) for one in parts[1:]) > LONGEST_DOCUMENT:
+    if len(parts) > MOST_PARAGRAPHS + 1 or sum(len(one.shaped or one.text) for one in parts[1:]) > LONGEST_DOCUMENT:
         said = _("A document holds up to %(most)s paragraphs and %(longest)s characters: divide it in two.")
         raise Refused("file", said % {"most": f"{MOST_PARAGRAPHS:,}", "longest": f"{LONGEST_DOCUMENT:,}"})
     found = {
         at: line
         for at, one in enumerate(parts)
         if at or one.style != TITLE
-        for line in marks.tidy_lines([Line(Style.HEADING if one.style == TITLE else one.style, one.text, one.anchor)])
+        for style in [Style.HEADING if one.style == TITLE else one.style]
+        for line in marks.tidy_lines([Line(style, one.text, one.anchor, one.shaped)])
     }
     was, now = Counter(one.text for one in old), Counter(one.text for one in found.values())
     same = {one.text: one.anchor for one in old if was[one.text] == now[one.text] == 1}
@@ -108,7 +159,7 @@ def read_review(document: Document, copy: Copy) -> Review:
         raise Refused("file", _("This file was downloaded from another document."))
     drafts = {one.number: one for one in issued_drafts(document)}
     review = Review(drafts.get(label.number or 0) or drafts[max(drafts)])
-    old = lines_of(review.draft)
+    old, copy = lines_of(review.draft), _match_pictures(document, copy)
     lines = _anchor_parts(copy.before, old, {one.anchor for one in old})
     untracked = sum(one.kind != difference.SAME for one in difference.compare(old, list(lines.values())))
     differs = _("Paragraphs that differ from the draft without tracked changes, and are not brought: %(n)s")

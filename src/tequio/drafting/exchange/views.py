@@ -8,6 +8,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import Http404, HttpResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
@@ -22,6 +23,7 @@ from tequio.drafting.exchange.vocab import MOST_PDFS, MOST_SHOWN
 from tequio.drafting.margins.policies import can_enter_comment
 from tequio.drafting.margins.queries import mark_words
 from tequio.drafting.models import Document, Draft
+from tequio.files.actions import hold_upload
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -60,26 +62,45 @@ def bring_text(request: Request, public_id: str) -> HttpResponse:
     document = queries.find_document(request, public_id)
     require(policies.can_write(request.actor, document))
     if FOUND in request.POST:
-        with showing_refusals(request):
-            save_text(**TextForm(request.POST, document).arguments, actor=request.actor, at=now())
-            messages.success(request, _("The text of the file is now the working copy."))
-            return redirect(document.address("workbench"))
-        return redirect(request.path)
+        return _save_text(request, document, TextForm(request.POST, document, actor=request.actor))
     form = TextFileForm(posted(request), request.FILES or None)
     if form.is_valid():
         with form.showing_refusals():
-            return _show_text(request, document, imports.read_text(document, form.cleaned_data["file"]))
+            found = imports.read_text(document, form.cleaned_data["file"])
+            held = {name: _hold_picture(request, image) for name, image in found.pictures.items()}
+            return _show_text(request, TextForm(None, document, found.lines, held, request.actor), found)
     lede = _("Its text replaces the working copy. You see first what changes, and what cannot be kept.")
     return _ask_for_file(request, form, _("Bring the text from Word, ODT or PDF"), lede, queries.working_copy(document))
 
 
-def _show_text(request: Request, document: Document, found: imports.NewText) -> HttpResponse:
+def _hold_picture(request: Request, image: bytes) -> str:
+    ending = {b"\x89": "png", b"R": "webp"}.get(image[:1], "jpg")
+    upload = SimpleUploadedFile(f"imagen.{ending}", image)
+    return hold_upload(upload=upload, tenant=request.jurisdiction.urn, actor=request.actor, at=now())
+
+
+def _save_text(request: Request, document: Document, form: TextForm) -> HttpResponse:
+    """Save a text that was looked at. While it can still be saved, a refusal keeps what was said of its pictures."""
+    may_mend = bool(form.pictures) and form.revision == document.revision
+    if form.is_valid() or not may_mend:
+        with form.showing_refusals() if may_mend else showing_refusals(request):
+            save_text(**form.arguments, actor=request.actor, at=now())
+            messages.success(request, _("The text of the file is now the working copy."))
+            return redirect(document.address("workbench"))
+    if not may_mend:
+        return redirect(request.path)
+    changes = imports.list_changes(queries.lines_of(queries.working_copy(document)), form.lines)
+    return _show_text(request, form, imports.NewText(form.lines, changes, []))
+
+
+def _show_text(request: Request, form: TextForm, found: imports.NewText) -> HttpResponse:
+    document = form.document
     return page(
         request,
         "drafting/exchange/text.html",
         document=document,
         back=_find_way_back(document),
-        form=TextForm(None, document, found.lines),
+        form=form,
         warnings=found.warnings,
         counts=dict(Counter(one.kind for one in found.changes)),
         changes=[(one, mark_words(one)) for one in found.changes[:MOST_SHOWN]],

@@ -13,6 +13,7 @@ from tequio.drafting.exercises.models import Solution
 from tequio.drafting.exercises.queries import Exercise
 from tequio.drafting.models import Document, Draft
 from tequio.paper.writing import Block, Heading, Paper, Paragraph
+from tequio.people.queries import make_letterhead
 from tequio.web.templatetags.tequio import day
 
 
@@ -34,7 +35,8 @@ def build_workbook(
         blocks += [block for one in gone for block in (Heading(one.asked, 2), Paragraph(one.text))]
     title = _("Workbook: %(title)s") % {"title": draft.document.title}
     header, footer = draft.document.jurisdiction.name, draft.label
-    return Paper(title, get_language() or "es", on.isoformat(), header=header, footer=footer, blocks=tuple(blocks))
+    head = make_letterhead(draft.document.jurisdiction, version=draft.label)
+    return Paper(title, get_language() or "es", on.isoformat(), header, footer, blocks=tuple(blocks), letterhead=head)
 
 
 def list_left_over(exercises: Sequence[Exercise], kept: Mapping[str, Solution]) -> list[Solution]:

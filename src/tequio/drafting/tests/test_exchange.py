@@ -96,7 +96,7 @@ def test_importing_what_was_exported_changes_nothing(
         lines = [Line(style, "\t".join(texts)) for style, texts in zip(styles, cells, strict=True)]
         drafting.save_text(document=document, lines=lines, actor=world.coordination, at=at)
 
-        found = imports.read_text(worlds.again(document), read_copy(download(office, document, shape, 2)))
+        found = imports.read_text(worlds.again(document), read_copy(download(office, document, shape, 2), is_rich=True))
 
         assert (found.lines, found.changes, found.warnings) == (working_lines(document), [], [])
 

@@ -32,6 +32,15 @@ AWKWARD = [
     "\xa0",
     "\ufeff",
     "ñ",
+    "**",
+    "^[",
+    "]",
+    "[",
+    "](https://example.org)",
+    "^2^",
+    "~",
+    "###",
+    "![a](b)",
 ]
 WORDS = st.lists(st.sampled_from(AWKWARD) | st.text(max_size=2), max_size=7).map("".join)
 LINES = st.lists(st.builds(Line, st.sampled_from(Style.values), WORDS), max_size=6)
@@ -47,10 +56,19 @@ def test_lines_that_are_written_and_read_again_lose_nothing(lines: list[Line]) -
     assert read_marks(write_marks(kept).replace("\n", "\r\n")) == kept
 
 
+@pytest.mark.slow
+@tries(300)
+@given(st.lists(WORDS, max_size=4).map("".join))
+def test_what_was_typed_is_shown_again_so_that_saving_it_changes_nothing(typed: str) -> None:
+    kept = read_marks(typed)
+
+    assert read_marks(write_marks(kept)) == tidy_lines(kept) == kept
+
+
 def test_a_guide_is_written_as_it_was_typed() -> None:
     lines = read_marks(worlds.TEXT)
 
-    assert {one.style for one in lines} == set(Style.values)
+    assert {one.style for one in lines} == set(Style.values) - {Style.MINOR, Style.PICTURE}
     assert write_marks(lines) == worlds.TEXT
 
 

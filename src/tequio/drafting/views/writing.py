@@ -14,6 +14,7 @@ from django.views.decorators.http import require_safe
 
 from tequio.drafting import actions, forms, policies, queries
 from tequio.drafting.models import Document
+from tequio.drafting.showing import count_notes, show_cells
 from tequio.drafting.views.standing import Standing, link_workbench
 from tequio.drafting.vocab import Line
 from tequio.kit.clock import now
@@ -21,6 +22,7 @@ from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.web.forms import posted
 from tequio.web.page import page
+from tequio.web.richtext import Notes
 from tequio.web.views.forms import answer_form
 
 PER_PAGE = 200
@@ -30,7 +32,8 @@ PER_PAGE = 200
 def edit_text(request: Request, public_id: str) -> HttpResponse:
     """Edit the whole text."""
     document, lines = _open_working_copy(request, public_id)
-    form, back = forms.TextForm(posted(request), saved=lines, rows=26), document.address("workbench")
+    form = forms.TextForm(posted(request), saved=lines, rows=26, files=request.FILES or None)
+    back = document.address("workbench")
     if _save_form(request, document, form):
         return redirect(request.path if "stay" in request.POST else back)
     title = _("Edit the whole text")
@@ -41,7 +44,7 @@ def edit_text(request: Request, public_id: str) -> HttpResponse:
 def edit_paragraph(request: Request, public_id: str, anchor: str) -> HttpResponse:
     """Edit one paragraph, and go back to where it stands."""
     document, lines = _open_working_copy(request, public_id)
-    form = forms.ParagraphForm(posted(request), whole=lines, anchor=anchor)
+    form = forms.ParagraphForm(posted(request), whole=lines, anchor=anchor, files=request.FILES or None)
     if form.place is None and not form.is_bound:
         raise Http404
     back = f"{document.address('working_copy')}?page={(form.place or 0) // PER_PAGE + 1}#{anchor}"
@@ -57,7 +60,9 @@ def show_working_copy(request: Request, public_id: str) -> HttpResponse:
     document, lines = _open_working_copy(request, public_id)
     shown = Paginator(lines, PER_PAGE).get_page(request.GET.get("page"))
     issued = set(queries.lines_of(queries.newest_draft(document)))
-    rows = [(one, one.text.split("\t"), bool(issued) and one not in issued) for one in shown]
+    notes = Notes(count=count_notes(lines[: max(shown.start_index() - 1, 0)]))
+    pictures = queries.find_pictures(document, shown, is_public=False)
+    rows = [(one, show_cells(one, notes, pictures), bool(issued) and one not in issued) for one in shown]
     return page(request, "drafting/working_copy.html", document=document, shown=shown, rows=rows)
 
 
@@ -94,7 +99,12 @@ def _save_form(request: Request, document: Document, form: forms.TextForm) -> bo
         return False
     with form.showing_refusals():
         actions.save_text(
-            document=document, lines=form.lines, revision=document.revision, actor=request.actor, at=now()
+            document=document,
+            lines=form.lines,
+            pictures=form.pictures,
+            revision=document.revision,
+            actor=request.actor,
+            at=now(),
         )
         messages.success(request, _("The working copy was saved. Only its authors see it."))
         if form.is_merged:

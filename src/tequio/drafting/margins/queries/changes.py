@@ -20,7 +20,7 @@ from tequio.drafting.margins.queries.comments import Margins
 from tequio.drafting.margins.queries.passages import paragraphs_url
 from tequio.drafting.margins.vocab import MOST_CAUSES
 from tequio.drafting.models import Document, Draft, Wording
-from tequio.drafting.vocab import Line, Style
+from tequio.drafting.vocab import HEADINGS, Line, Style
 from tequio.record import queries as record
 from tequio.web.ways import Link
 
@@ -71,7 +71,13 @@ def mark_words(change: Change) -> SafeString:
     tags = {difference.ADDED: ("ins", _("added:")), difference.REMOVED: ("del", _("taken out:"))}
     marked = '<{0}><span class="unseen">[{1} </span>{text}<span class="unseen">]</span></{0}>'
     runs = ((format_html(marked, *tags[kind], text=text) if kind in tags else text,) for kind, text in change.runs)
-    return format_html_join("", "{}", runs)
+    is_picture = change.line.style == Style.PICTURE
+    if change.is_reshaped:
+        about = _("Another picture:") if is_picture else _("Same words, another format:")
+    else:
+        about = f"{Style.PICTURE.label}:" if is_picture else ""
+    opening = format_html('<span class="small muted">{}</span> ', about) if about else SafeString()
+    return opening + format_html_join("", "{}", runs)
 
 
 def causes_of(document: Document, anchor: str = "") -> QuerySet[Point]:
@@ -97,7 +103,7 @@ def tell_changes(old: Draft, margins: Margins, *, public: set[str]) -> list[Stre
     rows, section = [], ""
     for change in changes:
         line = change.line
-        is_heading = line.style in (Style.HEADING, Style.SUBHEADING)
+        is_heading = line.style in HEADINGS
         keys = asked.get(line.anchor, [])
         first = [shown[key] for key in keys[:MOST_CAUSES] if key in shown]
         url = f"{below}{line.anchor}/" if line.anchor in public else ""

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import groupby
 from typing import NamedTuple
@@ -15,9 +15,12 @@ from django.utils.translation import ngettext
 from tequio.contributions.vocab import Passage
 from tequio.drafting.models import Document, Draft, Wording
 from tequio.drafting.queries import public_drafts
-from tequio.drafting.vocab import Line, Style
+from tequio.drafting.showing import Cell, show_cells
+from tequio.drafting.vocab import HEADINGS, Line
+from tequio.files.models import File
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
+from tequio.web.richtext import Notes
 
 _LABEL = 70  # characters of a paragraph that name it
 
@@ -30,6 +33,15 @@ class Spot:
     number: int
     url: str
     comments: int
+    shown: Sequence[Cell] = (Cell(""),)
+
+    @property
+    def words(self) -> str:
+        return self.shown[0].words
+
+    @property
+    def notes(self) -> str:
+        return self.shown[0].notes
 
     @property
     def cells(self) -> list[str]:
@@ -49,23 +61,23 @@ class Block:
     spots: list[Spot]
 
     @property
-    def rows(self) -> list[tuple[Spot, list[str]]]:
+    def rows(self) -> list[tuple[Spot, list[Cell]]]:
         """Its paragraphs as the rows of a table, all as wide as the widest."""
         width = max(len(spot.cells) for spot in self.spots)
-        return [(spot, [*spot.cells, *[""] * (width - len(spot.cells))]) for spot in self.spots]
+        return [(spot, [*spot.shown, *[Cell("")] * (width - len(spot.cells))]) for spot in self.spots]
 
     @property
     def is_heading(self) -> bool:
-        return self.style in (Style.HEADING, Style.SUBHEADING)
+        return self.style in HEADINGS
 
 
 def read_lines(drafts: Iterable[Draft]) -> dict[int, list[Line]]:
     """Return the texts of some drafts of one document, by their numbers; one query."""
     numbers = {draft.pk: draft.number for draft in drafts}
     found: dict[int, list[Line]] = {number: [] for number in numbers.values()}
-    rows = Wording.objects.filter(draft__in=numbers).values_list("draft", "style", "text", "paragraph__public_id")
-    for draft, style, text, anchor in rows:
-        found[numbers[draft]].append(Line(style, text, anchor))
+    columns = ("draft", "style", "text", "paragraph__public_id", "shaped")
+    for draft, *said in Wording.objects.filter(draft__in=numbers).values_list(*columns):
+        found[numbers[draft]].append(Line(*said))
     return found
 
 
@@ -75,10 +87,15 @@ def paragraphs_url(document: Document) -> str:
     return address.removesuffix(f"{document.public_id}/")
 
 
-def lay_out(document: Document, lines: Sequence[Line], counts: Counter[str]) -> list[Block]:
+def lay_out(
+    document: Document, lines: Sequence[Line], counts: Counter[str], pictures: Mapping[str, File] | None = None
+) -> list[Block]:
     """Gather the paragraphs of a text in blocks, each with its count of comments."""
-    below = paragraphs_url(document)
-    spots = [Spot(line, at, f"{below}{line.anchor}/", counts[line.anchor]) for at, line in enumerate(lines, start=1)]
+    below, notes = paragraphs_url(document), Notes()
+    spots = [
+        Spot(line, at, f"{below}{line.anchor}/", counts[line.anchor], show_cells(line, notes, pictures or {}))
+        for at, line in enumerate(lines, start=1)
+    ]
     return [Block(style, list(found)) for style, found in groupby(spots, key=lambda spot: spot.line.style)]
 
 

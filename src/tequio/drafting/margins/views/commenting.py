@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import takewhile
 from typing import Any
 
 from django.core.paginator import Paginator
@@ -18,12 +19,16 @@ from tequio.drafting.margins.forms import CommentForm
 from tequio.drafting.margins.queries import Margins, Note
 from tequio.drafting.margins.views.asked import Reader, find_reader
 from tequio.drafting.margins.vocab import GUESTS, PER_PAGE, Fate
+from tequio.drafting.queries import find_pictures
+from tequio.drafting.showing import count_notes, show_line
+from tequio.drafting.vocab import Line
 from tequio.kit import clock
 from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.web import rate
 from tequio.web.forms import posted
 from tequio.web.page import page
+from tequio.web.richtext import Notes
 from tequio.web.views.forms import keep_for_later
 
 
@@ -43,15 +48,25 @@ def paragraph(request: Request, public_id: str, anchor: str) -> HttpResponse:
         [note for note in margins.notes if anchor in (note.anchor, note.origin)],
         anchor=anchor,
         line=line,
+        **_show_paragraph(reader, margins, line),
         **_locate_paragraph(reader, margins, anchor),
         history=history,
         causes=queries.causes_of(reader.document, anchor),
     )
 
 
+def _show_paragraph(reader: Reader, margins: Margins, line: Line) -> dict[str, Any]:
+    """Return its words for the top of the page and for its form, with its footnotes numbered as in the text."""
+    before = count_notes(takewhile(lambda one: one.anchor != line.anchor, margins.lines))
+    pictures = find_pictures(reader.document, [line], is_public=True)
+    names = {"words": "nota", "words_again": "cita"}
+    return {key: show_line(line, Notes(name, before), pictures) for key, name in names.items()}
+
+
 def _locate_paragraph(reader: Reader, margins: Margins, anchor: str) -> dict[str, Any]:
     """Say where a paragraph stands in the newest draft, and between which others."""
-    spots = [spot for block in queries.lay_out(reader.document, margins.lines, margins.counts) for spot in block.spots]
+    plain = [Line(one.style, one.text, one.anchor) if one.shaped else one for one in margins.lines]
+    spots = [spot for block in queries.lay_out(reader.document, plain, margins.counts) for spot in block.spots]
     for previous, spot, following in zip([None, *spots], spots, [*spots[1:], None], strict=False):
         if spot.line.anchor == anchor:
             name = _("Paragraph %(n)s") % {"n": spot.number}

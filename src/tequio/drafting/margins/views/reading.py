@@ -15,7 +15,7 @@ from tequio.drafting.margins.views.asked import Reader, find_reader
 from tequio.drafting.margins.vocab import MOST_IN_FINAL
 from tequio.drafting.models import Draft
 from tequio.drafting.policies import can_withdraw_draft, is_author
-from tequio.drafting.queries import thread_of
+from tequio.drafting.queries import find_pictures, thread_of
 from tequio.drafting.vocab import Style
 from tequio.people.queries import Request
 from tequio.record import queries as record
@@ -58,7 +58,8 @@ def _show_withdrawal(reader: Reader, gone: dict[str, Any]) -> HttpResponse:
 
 def _show_draft(reader: Reader, shown: Draft) -> HttpResponse:
     margins = queries.read_margins(shown, reader.issued)
-    blocks = queries.lay_out(reader.document, margins.lines, margins.counts)
+    pictures = find_pictures(reader.document, margins.lines, is_public=shown.is_issued)
+    blocks = queries.lay_out(reader.document, margins.lines, margins.counts, pictures)
     is_newest = shown == reader.newest and shown.is_issued
     has_exercises = is_newest and any(block.style == Style.EXERCISE for block in blocks)
     return page(
