@@ -154,7 +154,7 @@ def _build_paper(edition: _Edition, at: datetime) -> writing.Paper:
             *_lay_annex(edition),
         ),
         address=edition.address,
-        letterhead=make_letterhead(place, day=place.day_of(at), version=edition.draft.label),
+        letterhead=make_letterhead(place),
     )
 
 

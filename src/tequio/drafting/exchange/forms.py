@@ -106,9 +106,11 @@ class TextForm(RefusableForm):
         held: Mapping[str, str] | None = None,
         actor: Actor | None = None,
     ) -> None:
-        found = [document.revision, [astuple(one) for one in lines], held or {}]
+        found: list[Any] = [document.revision, [astuple(one) for one in lines], held or {}]
         super().__init__(data, initial={FOUND: _seal_found(document, "text", found)})
-        self.revision, sealed, tickets, *_more = *(found if data is None else _open_found(document, "text", data)), {}
+        if data is not None:
+            found = [*_open_found(document, "text", data), {}]  # a page of an earlier release has no tickets
+        self.revision, sealed, tickets = found[:3]
         self.document, self.lines = document, [Line(*one) for one in sealed]
         self.uploads = {name: actor and find_held_upload(ticket, actor) for name, ticket in tickets.items()}
         pictures = ((n, find_picture(one)) for n, one in enumerate(self.lines))

@@ -35,7 +35,7 @@ def build_workbook(
         blocks += [block for one in gone for block in (Heading(one.asked, 2), Paragraph(one.text))]
     title = _("Workbook: %(title)s") % {"title": draft.document.title}
     header, footer = draft.document.jurisdiction.name, draft.label
-    head = make_letterhead(draft.document.jurisdiction, version=draft.label)
+    head = make_letterhead(draft.document.jurisdiction)
     return Paper(title, get_language() or "es", on.isoformat(), header, footer, blocks=tuple(blocks), letterhead=head)
 
 

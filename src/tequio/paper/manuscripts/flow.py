@@ -176,7 +176,7 @@ class Flow:
         waiting, self._waiting = self._waiting, []
         if waiting and not self._has_words and end.value != parts.ROW:
             self.pieces += waiting.pop(0)[1]
-            end = Piece("break", end.value and parts.PICTURE, end.track)
+            end = Piece("break", end.value and parts.PICTURE, self.pieces[-1].track)
         self._add(end)
         above: list[Piece] = []
         for is_below, pieces in waiting if end.value else ():
@@ -261,8 +261,13 @@ class Laid:
 
 def lay_out(pieces: Sequence[Piece], without: str) -> Iterator[Laid]:
     """Yield the paragraphs without what was inserted, or deleted; joined ones have the style of the first words."""
-    laid, words, length, has_words = Laid(), [], 0, False
+    words: list[str] = []
+    laid, length, has_words = Laid(), 0, False
     for piece in pieces:
+        if piece.kind == "picture" and laid.end and piece.track.kind != without:  # it is never joined to words
+            laid.words = "".join(words)
+            yield laid
+            laid, words, length = Laid(), [], 0
         if piece.kind != "break":
             if piece.kind != "words" or piece.track.kind:
                 laid.placed.append((length, piece))

@@ -57,7 +57,7 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
     if reader.flow.is_rich:
         reader.rich = _open_rich(package, known, styles)
     for body in root.iterfind("{*}body"):
-        reader.read_blocks(spell_docx(body, styles, reader.rich and reader.rich.shifts), KEPT)
+        reader.read_blocks(spell_docx(body, styles, reader.rich.shifts if reader.rich else None), KEPT)
     flow = reader.flow
     flow.losses["format-change"] += len(root.findall(".//{*}rPrChange") + root.findall(".//{*}pPrChange"))
     flow.losses["macros-ignored"] += any(name.endswith("vbaProject.bin") for name in package.names)

@@ -48,7 +48,7 @@ def read_flow(package: Package, flow: Flow | None = None) -> tuple[Flow, list[Re
     if body is None:
         raise Unreadable("unknown")
     rich = _Rich(package, Looks(pages, root)) if flow and flow.is_rich else None
-    spell_odt(root, pages, rich and rich.shifts)
+    spell_odt(root, pages, rich.shifts if rich else None)
     styles = {
         f"{attribute(each, 'family')} {attribute(each, 'name')}": each
         for part in (pages, root)

@@ -3,8 +3,10 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from io import BytesIO
+from zipfile import ZipFile
 
 import docx
 import pytest
@@ -15,6 +17,7 @@ from PIL import Image
 
 from tequio.paper.manuscripts.flow import MOST_PICTURES, name_picture
 from tequio.paper.manuscripts.parts import Copy, Manuscript, Note, Part
+from tequio.paper.manuscripts.placing import write_zip
 from tequio.paper.manuscripts.reading import read_copy
 from tequio.paper.manuscripts.shaping import match_pictures, rename_pictures, spell_cell, trim_runs
 from tequio.paper.manuscripts.to_docx import write_word_copy
@@ -27,9 +30,10 @@ from tequio.paper.tests.copies import WHEN, run, tracked
 from tequio.paper.tests.shaped import LAW, PLAN, SHAPED, bold, call, draw, field, make_odt, make_word, styled
 from tequio.paper.word import write_docx
 from tequio.paper.writing import Heading, Paper, Paragraph, Passage
-from tests.chance import tries
+from tests.chance import dice, tries
 
 NAME = name_picture(PLAN)
+JOINED = f"<w:pPr><w:rPr>{tracked('del')}</w:rPr></w:pPr>"
 both = pytest.mark.parametrize("write", [write_word_copy, write_open_copy])
 _RUNS = st.builds(
     Run,
@@ -103,8 +107,9 @@ def test_a_note_stays_with_its_cell_and_a_change_in_it_is_one_like_any() -> None
         ([draw("A") + run("En medio") + draw("B")], [f"![A]({NAME})", "En medio", f"![B]({NAME})"]),
         ([draw("A"), run("Figura 1. Ruta") + call("endnote")], [f"![A]({NAME})", "Figura 1. Ruta^[Al final.]"]),
         ([run("Queda") + tracked("del").replace("></", f">{draw('A')}</")], ["Queda"]),
+        ([JOINED + run("Antes"), JOINED + draw("A"), run("Después")], ["Antes", f"![A]({NAME})", "Después"]),
     ],
-    ids=["alt", "caption", "both", "guessed", "among-words", "noted", "deleted"],
+    ids=["alt", "caption", "both", "guessed", "among-words", "noted", "deleted", "joined"],
 )
 def test_a_picture_is_a_paragraph_with_its_text_and_credit(paragraphs: list[str], shapes: list[str]) -> None:
     assert list_shapes(make_word("".join(f"<w:p>{one}</w:p>" for one in paragraphs))) == shapes
@@ -210,3 +215,20 @@ def test_any_shape_is_read_back_wherever_a_comment_ends(
     notes = (Note("Alguien", WHEN, "Nota", "A0", parts[0].text[1 : 1 + cut]),)
 
     assert read(write(Manuscript("Título", "es-MX", parts, notes=notes))).after[1:] == parts
+
+
+@pytest.mark.slow
+@both
+def test_a_shaped_file_with_attributes_mixed_up_is_read_or_refused(write: Callable[[Manuscript], bytes]) -> None:
+    with ZipFile(BytesIO(write(SHAPED))) as package:
+        files = {name: package.read(name) for name in package.namelist()}
+    names = [one for one in files if any(part in one for part in ("document.", "content", "footnotes", "styles"))]
+    chance, count = dice(7), 0
+    for _round in range(100):
+        pieces = files[name := chance.choice(names)].split(b'"')
+        for at in chance.sample(range(7, len(pieces), 2), min(5, len(pieces[7::2]))):
+            pieces[at] = chance.choice([b"", b"-1", b"0", b"99999999", b"../x", chance.choice(pieces[1::2])])
+        with suppress(Unreadable):
+            count += bool(read(write_zip(files | {name: b'"'.join(pieces)})).after)
+
+    assert count > 40
