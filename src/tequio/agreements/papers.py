@@ -11,10 +11,10 @@ from django.utils.translation import ngettext
 
 from tequio.agreements.models import Pledge
 from tequio.agreements.vocab import State
-from tequio.kit.days import spell_day
 from tequio.paper import typeset
-from tequio.paper.writing import Block, Items, Letterhead, Paper, Paragraph, Signatures
+from tequio.paper.writing import Block, Items, Paper, Paragraph, Signatures
 from tequio.people.models import Jurisdiction
+from tequio.people.queries import make_letterhead
 
 
 def write_pledge_pdf(pledge: Pledge) -> bytes:
@@ -27,13 +27,12 @@ def write_pledge_pdf(pledge: Pledge) -> bytes:
             len(titles),
         )
         said = Paragraph(wish % {"name": name, "n": len(titles), "topic": pledge.topic})
-        dated = _("%(place)s, %(day)s") % {"place": pledge.jurisdiction.name, "day": spell_day(pledge.signed_on)}
         paper = Paper(
             title=_("Letter of pledge"),
             language=settings.LANGUAGE_CODE,
             dated=pledge.signed_on.isoformat(),
             header=_("This pledge was withdrawn") if pledge.state == State.WITHDRAWN else "",
-            letterhead=Letterhead(name, dated),
+            letterhead=make_letterhead(pledge.jurisdiction, institution=pledge.institution, day=pledge.signed_on),
             address=settings.BASE_URL + pledge.get_absolute_url() if pledge.is_public else "",
             blocks=(said, Items(titles, is_numbered=True), *_close_letter(pledge.signatory, name)),
         )
@@ -50,7 +49,7 @@ def write_blank_letter(place: Jurisdiction, today: date) -> bytes:
             Paragraph("", "ruled"),
             *_close_letter(_("Office or post that signs"), ""),
         )
-        head = Letterhead(place.name, "", motto=place.motto)
+        head = make_letterhead(place)
         return typeset.pdf(
             Paper(_("Letter of pledge"), settings.LANGUAGE_CODE, today.isoformat(), blocks=blocks, letterhead=head)
         )

@@ -16,6 +16,7 @@ from tequio.diagnostics.queries import Figure
 from tequio.diagnostics.queries.laying import chart_figure, lay_areas, lay_figure
 from tequio.diagnostics.vocab import NoteKind
 from tequio.paper import typeset, writing
+from tequio.people.queries import make_letterhead
 from tequio.questionnaires.vocab import Channel
 from tequio.web.lists import Code, Column, describe_columns
 from tequio.web.templatetags.tequio import day
@@ -82,6 +83,7 @@ def write_report(diagnosis: Diagnosis) -> bytes:
         dated=diagnosis.closes_on.isoformat(),
         header=" · ".join((place.name, _("Diagnosis") if diagnosis.is_published else _("Draft"))),
         footer=diagnosis.title,
+        letterhead=make_letterhead(place),
         blocks=(*_lay_opening(diagnosis), *_lay_practice(diagnosis, figures), *_lay_ending(diagnosis, figures)),
         address=f"{settings.BASE_URL}{diagnosis.get_absolute_url()}",
     )

@@ -5,8 +5,10 @@ from __future__ import annotations
 from dataclasses import asdict, dataclass
 from pathlib import Path
 
-from tequio.paper.typeset import draw_qr, fill_template
+from tequio.paper.typeset import describe_letterhead, draw_qr, fill_template
+from tequio.paper.writing import Letterhead
 
+MOST_SIGNERS = 5
 _TEMPLATE = Path(__file__).with_name("typst") / "diploma.typ"
 
 
@@ -27,9 +29,12 @@ class Diploma:
     address: str  # what the QR opens
     language: str
     dated: str  # ISO: the same sheet makes the same bytes
+    letterhead: Letterhead | None = None  # only its logo is shown
+    signers: tuple[tuple[str, str, str], ...] = ()  # name, post, institution; at most MOST_SIGNERS
 
 
 def write_diploma(diploma: Diploma) -> bytes:
     """Return the sheet as an accessible PDF of one page."""
     more = {"language": diploma.language.split("-")[0], "qr": draw_qr(diploma.address, "svg").decode()}
-    return fill_template(_TEMPLATE, asdict(diploma) | more)
+    head = describe_letterhead(diploma.letterhead) if diploma.letterhead else None
+    return fill_template(_TEMPLATE, asdict(diploma) | more | {"letterhead": head})

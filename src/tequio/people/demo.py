@@ -42,7 +42,7 @@ def tell_look(plan: Any, told: Mapping[str, Any], who: Mapping[str, Any]) -> Non
         forget_picture=False,
         **by,
     )
-    emblem = _write_png(view.crop((180, 0, 780, 600)).resize((80, 80)).quantize(16))
+    emblem = _write_png(view.crop((180, 0, 780, 600)).resize((160, 160)).quantize(16))
     actions.change_image(motto="", official_url="", upload=emblem, logo_alt=told["emblem"], forget_logo=False, **by)
 
 

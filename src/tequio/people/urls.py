@@ -70,6 +70,7 @@ urlpatterns: list[URLPattern] = [
     path(f"{_PLACE}/personas/cargos/<str:public_id>/corregir/", people.correct_office, name="correct_office"),
     path(f"{_DIRECTORY}/nueva/", institutions.add_institution, name="add-institution"),
     path(f"{_DIRECTORY}/<str:public_id>/editar/", institutions.edit_institution, name="edit-institution"),
+    path(f"{_DIRECTORY}/<str:public_id>/logotipo/", institutions.change_logo, name="institution_logo"),
     path(f"{_DIRECTORY}/<str:public_id>/puestos/", contacts.posts, name="posts"),
     path(f"{_DIRECTORY}/<str:public_id>/puestos/unir/", contacts.merge_posts, name="merge-posts"),
     path(f"{_PLACE}/puestos/<str:public_id>/contactos/", contacts.contacts, name="contacts"),

@@ -13,6 +13,7 @@ from django.utils.translation import pgettext
 
 from tequio.paper import ical, typeset
 from tequio.paper.writing import Block, Heading, Items, Paper, Paragraph
+from tequio.people.queries import make_letterhead
 from tequio.practices import queries
 from tequio.practices.checks import state_requirements
 from tequio.practices.models import Call
@@ -103,6 +104,7 @@ def write_call(call: Call) -> bytes:
             dated=call.on_its_clock(call.changed_at).date().isoformat(),
             header=call.convener.name,
             footer=" · ".join((_("Call for practices"), call.get_state_display())),
+            letterhead=make_letterhead(call.jurisdiction, institution=call.convener),
             blocks=tuple(_lay_call(call)),
             address=f"{settings.BASE_URL}{call.get_absolute_url()}",
         )

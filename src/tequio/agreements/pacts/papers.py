@@ -16,7 +16,8 @@ from tequio.formalities.correspondence.queries import fill_placeholders, find_pl
 from tequio.kit.days import spell_day, write_digits
 from tequio.kit.ordinal import write_roman
 from tequio.paper import typeset
-from tequio.paper.writing import Block, Heading, Letterhead, Paper, Paragraph, Signatures, Table
+from tequio.paper.writing import Block, Heading, Paper, Paragraph, Signatures, Table
+from tequio.people.queries import make_letterhead
 
 _BLANK = "_" * 20
 
@@ -54,7 +55,7 @@ def write_pact_pdf(pact: Pact, text: str, today: date) -> bytes:
             dated=today.isoformat(),
             header=pact.heading if pact.template else _("A proposal: not for signing."),
             footer=str(pact.template or ""),
-            letterhead=Letterhead(place.name, spell_day(today), pact.heading, place.motto),
+            letterhead=make_letterhead(place, day=today, version=pact.heading),
             address=settings.BASE_URL + pact.get_absolute_url() if pact.template else "",
             blocks=(
                 *(adhesion if pact.commitment else ()),
@@ -81,7 +82,7 @@ def write_blank_pdf(template: PactTemplate, today: date) -> bytes:
             language=settings.LANGUAGE_CODE,
             dated=dated.isoformat(),
             header=approval if template.is_public else _("Draft, not published"),
-            letterhead=Letterhead(place.name, spell_day(dated), motto=place.motto),
+            letterhead=make_letterhead(place, day=dated),
             blocks=(*clauses, Signatures(((_("Office or post that signs"), _("Party to it")),) * 2)),
         )
         return typeset.pdf(paper)

@@ -34,6 +34,7 @@ from tequio.kit import table
 from tequio.paper import typeset, writing
 from tequio.paper.longsheet import LongSheet, write_workbook
 from tequio.paper.spreadsheet import Column
+from tequio.people.queries import make_letterhead
 
 _READ_AT_ONCE, _TOLD_EVERY = 2000, 200  # points
 _MOST_LINES = 8  # of a text in a PDF; more run on, or a short row might be taller than its page
@@ -198,6 +199,7 @@ def _write_pdf(extract: Extract, rows: Iterable[Mapping[str, Any]], file: IO[byt
         footer=address,
         subject=extract.title,
         is_landscape=True,
+        letterhead=make_letterhead(place, day=place.day_of(extract.at)),
         blocks=tuple(_list_blocks(extract, list(rows))),
         address=address,
     )

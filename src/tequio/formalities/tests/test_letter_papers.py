@@ -27,7 +27,7 @@ def world(db: None, at: datetime, client: Client) -> SimpleNamespace:
     return made
 
 
-def test_has_the_order_of_an_official_letter_and_no_logo_that_is_not_its_institutions(world, at, client) -> None:
+def test_has_the_order_of_an_official_letter_and_the_logo_of_its_government(world, at, client) -> None:
     image.change(world, at, upload=image.picture())
     text = "Hola\tmundo\x0b#emph[x] " + "w" * 200
     letter = worlds.issued(world, at, worlds.unit(world, at), text=text, copies="c.c.p. Archivo\nCcpal")
@@ -41,10 +41,10 @@ def test_has_the_order_of_an_official_letter_and_no_logo_that_is_not_its_institu
     with pikepdf.open(BytesIO(made)) as opened:
         [page] = opened.pages
         assert max(box[2] for box in find_words(page)) < page.mediabox[2] - 60
-        assert not page.get_images()
+        assert len(page.get_images()) == 1
     word = docx.Document(BytesIO(client.get(f"{address}.docx").content))
     assert word.tables[-1].rows[-1].cells[0].text == letter.sender
-    assert not word.inline_shapes
+    assert len(word.inline_shapes) == 1
 
 
 def test_and_an_acknowledgement_is_not_on_the_paper_of_whoever_sent_the_letter(world, at, client) -> None:

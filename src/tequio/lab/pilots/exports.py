@@ -13,6 +13,7 @@ from tequio.lab.pilots.models import PilotReport
 from tequio.lab.vocab import NAME
 from tequio.paper import typeset
 from tequio.paper.writing import Block, Heading, Paper, Paragraph
+from tequio.people.queries import make_letterhead
 
 
 def write_results_pdf(report: PilotReport, at: datetime) -> bytes:
@@ -30,6 +31,7 @@ def write_results_pdf(report: PilotReport, at: datetime) -> bytes:
         dated=day.isoformat(),
         header=f"{NAME} · {place.name}" if report.is_public else _("Draft"),
         address=settings.BASE_URL + report.get_absolute_url() if report.is_public else "",
+        letterhead=make_letterhead(place),
         blocks=tuple(blocks),
     )
     return typeset.pdf(paper)

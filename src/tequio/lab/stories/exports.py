@@ -26,7 +26,8 @@ from tequio.lab.stories.queries.figures import Figures, Live
 from tequio.lab.stories.queries.showing import cut_table, say_run, show_story
 from tequio.lab.stories.vocab import Sort
 from tequio.lab.vocab import LICENCE_NOTE, NAME
-from tequio.paper.typeset import draw_qr, fill_template
+from tequio.paper.typeset import describe_letterhead, draw_qr, fill_template
+from tequio.people.queries import make_letterhead
 from tequio.web.page import demo_notice
 from tequio.web.templatetags.tequio import day
 
@@ -94,6 +95,7 @@ def write_pdf(story: Story, figures: Figures, visitor: str) -> bytes:
         "title": story.title,
         "summary": story.summary,
         "byline": " · ".join(filter(None, (story.credit, day(dated), origin))),
+        "letterhead": describe_letterhead(make_letterhead(story.jurisdiction)),
         "header": f"{NAME} · {story.jurisdiction.name}",
         "language": (get_language() or settings.LANGUAGE_CODE).split("-")[0],
         "dated": dated.isoformat(),

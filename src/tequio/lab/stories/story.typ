@@ -71,6 +71,9 @@
   else { par(words(one.runs)) }
 }]
 
+#let head = paper.letterhead
+#let logo = if head.arms != "" { (image(bytes(head.arms), format: "svg", width: head.arms_size.at(0) * 1cm, alt: head.arms_alt),) } else { () }
+#grid(columns: (..logo.map(_ => auto), 1fr), column-gutter: 1em, align: horizon, ..logo, text(size: 12pt, weight: "semibold", head.authority))
 #grid(columns: (1fr, 2.1cm), column-gutter: 1.2em, heading(level: 1, paper.title),
   link(paper.address, image(bytes(paper.qr), format: "svg", width: 2.1cm, alt: paper.address)))
 #if paper.summary != "" { text(size: 13pt, par(paper.summary)) }

@@ -9,7 +9,9 @@ import page
 import pikepdf
 import pytest
 
-from tequio.paper.diploma import Diploma, write_diploma
+from tequio.paper.diploma import MOST_SIGNERS, Diploma, write_diploma
+from tequio.paper.typeset import draw_qr
+from tequio.paper.writing import Letterhead
 
 pytestmark = pytest.mark.slow
 
@@ -30,9 +32,13 @@ USUAL = Diploma(
 )
 LONG = "Muy larga " * 30
 LONGEST = replace(USUAL, authority=LONG, holder=LONG, reason=LONG, matter=LONG, details=LONG, title=LONG[:60])
+HEAD = Letterhead("", "", arms=draw_qr("logo", "png"), arms_alt="Escudo")
+SIGNED = replace(LONGEST, letterhead=HEAD, signers=((LONG[:80], LONG, LONG),) * MOST_SIGNERS)
 
 
-@pytest.mark.parametrize("diploma", [USUAL, LONGEST, replace(USUAL, holder="#panic() *Ñ* $", matter="🙂", code="")])
+@pytest.mark.parametrize(
+    "diploma", [USUAL, LONGEST, SIGNED, replace(USUAL, holder="#panic() *Ñ* $", matter="🙂", code="")]
+)
 def test_it_is_one_page_that_a_screen_reader_reads(diploma: Diploma) -> None:
     made = write_diploma(diploma)
 

@@ -43,7 +43,7 @@ from tequio.people.actions.invitations import (
     write_invitation,
 )
 from tequio.people.actions.leaders import erase_leader, export_leaders, note_leader, read_leader, sweep_directories
-from tequio.people.actions.looks import change_look
+from tequio.people.actions.looks import change_logo, change_look
 from tequio.people.actions.merges import merge_institutions, merge_posts, part_institutions, part_posts
 from tequio.people.actions.networks import note_approach, publish_network
 from tequio.people.actions.offices import correct_office, end_office, grant_office, invite

@@ -1,4 +1,4 @@
-"""How a place looks: its colour, and the picture and words with which its front page presents it."""
+"""How a place looks: its colour, the picture and words of its front page, and the logos of its institutions."""
 
 from __future__ import annotations
 
@@ -18,10 +18,10 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.row import has_changes
 from tequio.kit.text import tidy
 from tequio.people import policies
-from tequio.people.events import ImageChanged
-from tequio.people.models import Jurisdiction
+from tequio.people.events import ImageChanged, LogoChanged
+from tequio.people.models import Institution, Jurisdiction
 from tequio.people.vocab import INTRODUCTION_LENGTH, PICTURE_BYTES
-from tequio.record.actions import record
+from tequio.record.actions import audit, record
 from tequio.web.accent import PATTERN
 
 
@@ -78,6 +78,34 @@ def change_look(
     )
     record(fact, actor=actor, at=at)
     return place
+
+
+@examine_first
+@transaction.atomic
+def change_logo(
+    *, institution: Institution, upload: UploadedFile[bytes] | None, actor: Actor, at: datetime
+) -> Institution:
+    """Set the logo that heads the papers of an institution from now on; without an upload, remove it."""
+    changed = lock_row(Institution.objects.with_unlisted(), institution.pk)
+    require(policies.can_act_for(actor, changed))
+    tenant, changed.logo = changed.jurisdiction.urn, None
+    if upload is not None:
+        changed.logo = files.keep_file(
+            upload=upload,
+            title=changed.name,
+            credit=changed.name,
+            licence=Licence.RESERVED,
+            is_scan=False,
+            dated_on=None,
+            actor=actor,
+            at=at,
+            tenant=tenant,
+        )
+        if not changed.logo.is_picture:
+            raise Refused("upload", _("Choose a picture: PNG or JPEG."))
+    changed.save()
+    audit(LogoChanged(tenant=tenant, subject=changed.urn, institution=changed.urn), actor=actor, at=at)
+    return changed
 
 
 def _read_colour(typed: str) -> str:

@@ -64,6 +64,7 @@ from tequio.people.events.people import (
     InvitationWritten,
     JurisdictionChanged,
     JurisdictionFounded,
+    LogoChanged,
     OfficeChosen,
     OfficeCorrected,
     OfficeEnded,

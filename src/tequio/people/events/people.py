@@ -300,6 +300,15 @@ class AliasKept(Trace):
     institution: str
 
 
+class LogoChanged(Trace):
+    """The logo on the papers of an institution was set, replaced or removed."""
+
+    name = "people.logo-changed"
+    sentence = _("%(actor)s changed the logo of %(institution)s.")
+
+    institution: str
+
+
 class PostAdded(Trace):
     """A post of an institution entered the directory."""
 

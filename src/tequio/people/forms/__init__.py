@@ -22,7 +22,7 @@ from tequio.people.forms.directory import (
 from tequio.people.forms.erasures import EraseEntryForm
 from tequio.people.forms.founding import FoundingForm, InstallForm
 from tequio.people.forms.institutions import NamedInstitutionForm
-from tequio.people.forms.looks import LookForm
+from tequio.people.forms.looks import LogoForm, LookForm
 from tequio.people.forms.people import (
     AcceptForm,
     ContactForm,

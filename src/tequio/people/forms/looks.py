@@ -59,3 +59,31 @@ class LookForm(RefusableForm):
         """Return what the form shows of a place."""
         accent = place.accent and f"#{place.accent.upper()}"
         return {"accent": accent, "introduction": place.introduction, "picture_alt": place.picture_alt}
+
+
+class LogoForm(RefusableForm):
+    """The logo of an institution."""
+
+    NEEDED = ("upload",)
+    upload = forms.FileField(
+        label=_("Logo"),
+        help_text=_("PNG or JPEG. It is printed on white."),
+        widget=forms.ClearableFileInput(attrs={"accept": PICTURES}),
+        required=False,
+    )
+    forget_logo = forms.BooleanField(label=_("Remove the current logo"), required=False)
+
+    def __init__(self, *args: Any, has_logo: bool) -> None:
+        super().__init__(*args)
+        if not has_logo:
+            del self.fields["forget_logo"]
+
+    def clean(self) -> None:
+        """Ask for a picture, unless the logo is only removed."""
+        if not (self.errors or any(self.cleaned_data.values())):
+            self.add_error("upload", _("Choose a picture: PNG or JPEG."))
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The new logo, or none."""
+        return {"upload": self.cleaned_data["upload"]}

@@ -56,6 +56,8 @@ class Institution(models.Model):
     aliases = models.JSONField(default=list, blank=True)
     # Whether everybody may know of it. What an import adds waits for the publication of what names it.
     is_listed = models.BooleanField(default=True)
+    # Heads its papers, in place of its government's.
+    logo = models.ForeignKey("files.File", on_delete=models.PROTECT, null=True, blank=True, related_name="+")
     # C17, set once it is so: the first day without it, who follow it, and which of them answers for all else.
     ended_on = models.DateField(null=True, blank=True)
     successors = models.ManyToManyField("self", symmetrical=False, blank=True, related_name="predecessors")

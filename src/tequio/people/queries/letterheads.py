@@ -13,10 +13,11 @@ from tequio.files.models import File
 from tequio.kit.days import spell_day
 from tequio.paper.writing import Letterhead
 from tequio.people.models import Institution, Jurisdiction
-from tequio.people.vocab import Sector
+from tequio.people.vocab import Branch, Level, Sector
 
 # The pictures that both a PDF and a Word file take.
 _PICTURES = frozenset({"image/png", "image/jpeg"})
+_MOST_PIXELS = 600  # 300 to the inch at its widest: a larger one would only weigh on each of a thousand certificates
 
 
 def make_letterhead(
@@ -30,17 +31,26 @@ def make_letterhead(
     """Return the head of a paper of a place, or of one of its institutions.
 
     `authority` names who issues it, where that is neither: a body, or a name as it was signed. The place's logo and
-    motto are its government's: an institution of another sector does not wear them.
+    motto are its government's: any other institution has its own logo, or none.
     """
-    is_of_place = institution is None or institution.sector == Sector.GOVERNMENT
+    is_of_place = institution is None or _is_of_government(institution, place)
+    logo, alt = place.logo if is_of_place else None, place.logo_alt
+    if institution and institution.logo:
+        logo, alt = institution.logo, _("Logo: %(name)s") % {"name": institution.name}
     return Letterhead(
         authority=authority or (institution or place).name,
         place_and_day=_("%(place)s, %(day)s") % {"place": place.name, "day": spell_day(day)} if day else "",
         version=version,
         motto=place.motto if is_of_place else "",
-        arms=_read_logo(place.logo) if is_of_place else b"",
-        arms_alt=place.logo_alt,
+        arms=_read_logo(logo),
+        arms_alt=alt,
     )
+
+
+def _is_of_government(institution: Institution, place: Jurisdiction) -> bool:
+    """Neither a congress, a court nor a state's municipality is."""
+    own = ("", Branch.EXECUTIVE, Branch.MUNICIPAL if place.level == Level.MUNICIPALITY else "")
+    return institution.sector == Sector.GOVERNMENT and institution.branch in own
 
 
 def _read_logo(logo: File | None) -> bytes:
@@ -48,12 +58,13 @@ def _read_logo(logo: File | None) -> bytes:
         return b""
     with files.open(logo.public_copy) as held:
         picture = held.read()
-    if logo.public_copy.media_type in _PICTURES:
-        return picture
     converted = BytesIO()
     try:
         with Image.open(BytesIO(picture)) as opened:
-            opened.save(converted, "PNG")
+            if logo.public_copy.media_type in _PICTURES and max(opened.size) <= _MOST_PIXELS:
+                return picture
+            opened.thumbnail((_MOST_PIXELS, _MOST_PIXELS))
+            opened.convert("RGBA").save(converted, "PNG")
     except OSError:
         return b""
     return converted.getvalue()

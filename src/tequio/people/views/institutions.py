@@ -14,7 +14,7 @@ from tequio.kit.cache import cached_each
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people import actions, policies, queries
-from tequio.people.forms import NamedInstitutionForm
+from tequio.people.forms import LogoForm, NamedInstitutionForm
 from tequio.people.lists import INSTITUTIONS
 from tequio.people.models import Institution
 from tequio.people.queries import Request
@@ -76,9 +76,25 @@ def edit_institution(request: Request, public_id: str) -> HttpResponse:
     return answer_form(request, form, save, title=title, back=back, done=done, then=then)
 
 
+def change_logo(request: Request, public_id: str) -> HttpResponse:
+    """Set the logo that heads the papers of an institution."""
+    found = _find_institution(request, public_id)
+    require(policies.can_act_for(request.actor, found))
+    return answer_form(
+        request,
+        LogoForm(posted(request), request.FILES or None, has_logo=found.logo_id is not None),
+        partial(actions.change_logo, institution=found),
+        title=fill_sentence(_("Logo of %(name)s"), {"name": found.name}),
+        lede=_("It heads its letters, certificates and other papers. Papers that were signed already do not change."),
+        back=Link(found, found.get_absolute_url()),
+        done=_("It was saved."),
+    )
+
+
 def _offer_buttons(request: Request, found: Institution) -> dict[str, Any]:
     return {
         "may_manage": policies.can_manage_institutions(request.actor, request.jurisdiction),
+        "may_change_logo": policies.can_act_for(request.actor, found),
         "may_invite": not found.ended_on and policies.can_grant_office(request.actor, request.jurisdiction),
     }
 

@@ -26,8 +26,12 @@ def build_letterhead(thing: ActionPlan | Commitment, *, dated: str) -> Letterhea
     place = queries.place_of(thing)
     day = date.fromisoformat(dated)
     held = coordination_of(place, on=day).select_related("office__institution").first()
-    authority = held.office.institution.name if held else ""
-    return make_letterhead(place, authority=authority, day=day, version=_describe_version(thing))
+    issuer = held.office.institution if held else None
+    # Unless whoever coordinates it has a logo, a plan carries its government's.
+    own = issuer if issuer and issuer.logo_id else None
+    return make_letterhead(
+        place, institution=own, authority=issuer.name if issuer else "", day=day, version=_describe_version(thing)
+    )
 
 
 def find_address(thing: ActionPlan | Commitment) -> str:

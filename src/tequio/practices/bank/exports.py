@@ -6,6 +6,7 @@ from django.conf import settings
 from django.utils.translation import gettext as _
 
 from tequio.paper.writing import Block, Heading, Items, Paper, Paragraph
+from tequio.people.queries import make_letterhead
 from tequio.practices.bank import queries
 from tequio.practices.bank.models import PracticeSheet
 from tequio.web.templatetags.tequio import day
@@ -29,6 +30,7 @@ def build_sheet(sheet: PracticeSheet, language: str) -> Paper:
         sheet.changed_on.isoformat(),
         header=" · ".join((_("Bank of practices"), sheet.jurisdiction.name)),
         footer=day(sheet.changed_on),
+        letterhead=make_letterhead(sheet.jurisdiction),
         blocks=tuple(blocks),
         address=f"{settings.BASE_URL}{sheet.get_absolute_url()}?idioma={language}",
     )

@@ -16,8 +16,9 @@ from django.utils.translation import gettext as _
 from tequio.formalities.signing.queries import read_pdf
 from tequio.kit.canonical import hash_text
 from tequio.kit.days import spell_day, write_digits
-from tequio.paper.diploma import Diploma
+from tequio.paper.diploma import MOST_SIGNERS, Diploma
 from tequio.paper.writing import Block, Heading, Items, Letterhead, Paper, Paragraph, Signatures, table
+from tequio.people.queries import make_letterhead
 from tequio.practices.bank.models import name_award
 from tequio.practices.bank.vocab import Award
 from tequio.practices.juries.vocab import Amendment, Matter
@@ -50,7 +51,7 @@ def build_act(ruling: Ruling, *, is_draft: bool = False) -> Paper:
         footer=ruling.urn,
         keywords=(digest,),
         blocks=blocks,
-        letterhead=Letterhead(told["convener"], write_digits(told["ruled_on"])),
+        letterhead=_make_letterhead(ruling, told),
         address="" if is_draft else settings.BASE_URL + ruling.get_absolute_url(),
     )
 
@@ -79,9 +80,14 @@ def build_addendum(ruling: Ruling) -> Paper:
         footer=ruling.urn,
         keywords=(digest,),
         blocks=blocks,
-        letterhead=Letterhead(told["convener"], write_digits(told["ruled_on"])),
+        letterhead=_make_letterhead(ruling, told),
         address=settings.BASE_URL + ruling.get_absolute_url(),
     )
+
+
+def _make_letterhead(ruling: Ruling, told: Told) -> Letterhead:
+    call, day = ruling.call, date.fromisoformat(told["ruled_on"])
+    return make_letterhead(call.jurisdiction, institution=call.answerer, authority=told["convener"], day=day)
 
 
 def _list_signatures(told: Told) -> Signatures:
@@ -305,8 +311,11 @@ def build_diploma(ruling: Ruling, award: Told, *, person: str = "") -> Diploma:
     """Return the words of a diploma. That of a `person` has her name only in the copy that she is given."""
     told = ruling.results
     address = settings.BASE_URL + reverse("practices:diploma", args=[ruling.call.jurisdiction.slug, award["code"]])
+    jurors = tuple(("", *one) for one in _list_signatures(ruling.document).signers)
     return Diploma(
         authority=told["convener"],
+        letterhead=_make_letterhead(ruling, told),
+        signers=jurors if len(jurors) <= MOST_SIGNERS else (("", _("The jury"), told["convener"]),),
         title=award["honour"],
         lead=_("This diploma is given to"),
         holder=award["applicant"] or person or _("Whoever put forward folio %(folio)s") % award,

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 from collections.abc import Iterable
+from dataclasses import replace
 from datetime import date
 from io import BytesIO
 from zipfile import ZipFile
@@ -16,30 +17,42 @@ from django.utils.translation import gettext as _
 
 from tequio.kit.days import spell_day
 from tequio.paper.diploma import Diploma, write_diploma
+from tequio.people.queries import make_letterhead
 from tequio.training.certificates.models import Certificate
+from tequio.training.certificates.queries import read_signers
 
 
 def write_certificate(certificate: Certificate) -> bytes:
     """Typeset a certificate with the words that were signed, whatever became of its workshop."""
-    says = json.loads(certificate.issued_in.document)
+    return _fill_sheet(_build_sheet(certificate), certificate)
+
+
+def _build_sheet(certificate: Certificate) -> Diploma:
+    """Return what all the certificates of one's list say alike."""
+    says, met = json.loads(certificate.issued_in.document), certificate.workshop.gathering
     on, issued_on = (spell_day(date.fromisoformat(says[name])) for name in ("on", "issued_on"))
-    form = settings.BASE_URL + reverse("training:verify", args=[certificate.workshop.jurisdiction.slug])
-    sheet = Diploma(
+    form = settings.BASE_URL + reverse("training:verify", args=[met.jurisdiction.slug])
+    return Diploma(
         authority=says["authority"],
+        letterhead=make_letterhead(met.jurisdiction, institution=met.answerer),
+        signers=read_signers(says),
         title=_("Certificate of attendance"),
         lead=_("Awarded to"),
-        holder=certificate.name,
+        holder="",
         reason=_("for taking part in"),
         matter=says["title"],
         details=_("%(day)s · Duration: %(hours)s h") % {"day": on, "hours": says["hours"]},
         place_and_day=_("%(place)s, %(day)s") % {"place": says["place"], "day": issued_on},
         verify=_("Verify it with this code at %(address)s") % {"address": form.partition("://")[2]},
-        code=certificate.spoken_code,
-        address=settings.BASE_URL + certificate.get_absolute_url(),
+        address="",
         language=get_language() or settings.LANGUAGE_CODE,
         dated=says["issued_on"],
     )
-    return write_diploma(sheet)
+
+
+def _fill_sheet(sheet: Diploma, certificate: Certificate) -> bytes:
+    address = settings.BASE_URL + certificate.get_absolute_url()
+    return write_diploma(replace(sheet, holder=certificate.name, code=certificate.spoken_code, address=address))
 
 
 def name_certificate(certificate: Certificate) -> str:
@@ -50,7 +63,10 @@ def name_certificate(certificate: Certificate) -> str:
 def pack_certificates(certificates: Iterable[Certificate]) -> bytes:
     """Return a ZIP with the sheets of some certificates."""
     packed = BytesIO()
+    sheets: dict[int, Diploma] = {}
     with ZipFile(packed, "w") as archive:
         for one in certificates:
-            archive.writestr(f"{name_certificate(one)}.pdf", write_certificate(one))
+            if one.issued_in_id not in sheets:
+                sheets[one.issued_in_id] = _build_sheet(one)
+            archive.writestr(f"{name_certificate(one)}.pdf", _fill_sheet(sheets[one.issued_in_id], one))
     return packed.getvalue()

@@ -1,11 +1,15 @@
-"""What is typed to verify, correct or revoke a certificate."""
+"""What is typed to issue, verify, correct or revoke a certificate."""
 
 from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
 
 from tequio.gatherings.registration.vocab import LONGEST_NAME
+from tequio.people.models import Post
 from tequio.training.certificates.queries.verifying import read_code
 from tequio.training.certificates.vocab import Ground
 from tequio.web.forms import RefusableForm
@@ -27,6 +31,28 @@ class CodeForm(RefusableForm):
         if code := read_code(self.cleaned_data["code"]):
             return code
         raise forms.ValidationError(_("A code has four groups of four letters or digits, and no U. Look at it again."))
+
+
+class SignersForm(RefusableForm):
+    """Who signs some certificates, from left to right."""
+
+    NEEDED = ("first",)
+    first = forms.ChoiceField(label=_("Who signs"), required=False)
+    second = forms.ChoiceField(label=_("Second signature"), required=False)
+    third = forms.ChoiceField(label=_("Third signature"), required=False)
+
+    def __init__(self, data: Any, *, posts: Iterable[Post], last: Iterable[str], own: str) -> None:
+        super().__init__(data, initial=dict(zip(self.base_fields, last, strict=False)))
+        self.posts = {one.public_id: one for one in posts}
+        choices = [(key, str(one)) for key, one in self.posts.items()]
+        for name, field in self.fields.items():
+            field.choices = [("", own if name == "first" else "—"), *choices]  # type: ignore[attr-defined]
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The posts; None stands for the office that issues."""
+        first, *others = (self.posts.get(key) for key in self.cleaned_data.values())
+        return {"signers": [first, *filter(None, others)]}
 
 
 class HolderForm(RefusableForm):

@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 CODE_LENGTH = 16  # of Crockford base32: 80 bits, for the hash of each is public
 PADDING = 50  # a public list is filled up to a multiple with decoys, so that it counts nobody
 PAGE_SIZE = 50
+MOST_SIGNERS = 3
 
 
 class Ground(models.TextChoices):

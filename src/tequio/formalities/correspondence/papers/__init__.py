@@ -14,6 +14,7 @@ from tequio.formalities.correspondence import queries, words
 from tequio.formalities.correspondence.models import Letter
 from tequio.kit.clock import now
 from tequio.paper.writing import Letterhead, Paper, Paragraph
+from tequio.people.queries import make_letterhead
 from tequio.web.printouts import Printout
 
 
@@ -76,7 +77,7 @@ def _build_letterhead(letter: Letter) -> Letterhead | None:
     """Return the head of a letter that was written here; a copy from paper does not pass for its sender's."""
     if letter.unit is None:
         return None
-    return Letterhead(letter.unit.institution.name, "", motto=letter.unit.name)
+    return replace(make_letterhead(letter.jurisdiction, institution=letter.unit.institution), motto=letter.unit.name)
 
 
 def print_letter(asked: Mapping[str, str]) -> Printout | None:

@@ -25,8 +25,10 @@
 
 #if paper.letterhead != none {
   let head = paper.letterhead
-  block(width: 100%, inset: (bottom: 10pt), stroke: (bottom: 1pt + accent),
-    par[#text(size: 13pt, weight: "semibold", head.authority) \ #text(fill: faint, head.motto)])
+  let logo = if head.arms != "" { (image(bytes(head.arms), format: "svg", width: head.arms_size.at(0) * 1cm, alt: head.arms_alt),) } else { () }
+  block(width: 100%, inset: (bottom: 10pt), stroke: (bottom: 1pt + accent), grid(
+    columns: (..logo.map(_ => auto), 1fr), column-gutter: 1em, align: horizon, ..logo,
+    par[#text(size: 13pt, weight: "semibold", head.authority) \ #text(fill: faint, head.motto)]))
 }
 #at-right(heading(level: 1, paper.title), above: 1.8em)
 #for (n, one) in paper.blocks.enumerate() {

@@ -5,7 +5,7 @@ from __future__ import annotations
 from dataclasses import asdict, replace
 from pathlib import Path
 
-from tequio.paper.typeset import draw_qr, fill_template
+from tequio.paper.typeset import describe_letterhead, draw_qr, fill_template
 from tequio.paper.word import write_docx
 from tequio.paper.writing import Block, Paper, Paragraph, Signatures
 
@@ -14,10 +14,9 @@ _TEMPLATE = Path(__file__).with_name("letter.typ")
 
 def write_pdf(paper: Paper) -> bytes:
     """Return the bytes of a letter's PDF."""
-    told, head = asdict(paper), paper.letterhead
-    if head:
-        told["letterhead"] = {"authority": head.authority, "motto": head.motto}
-    return fill_template(_TEMPLATE, told | {"qr": draw_qr(paper.address, "svg").decode() if paper.address else ""})
+    qr = draw_qr(paper.address, "svg").decode() if paper.address else ""
+    head = describe_letterhead(paper.letterhead) if paper.letterhead else None
+    return fill_template(_TEMPLATE, asdict(paper) | {"letterhead": head, "qr": qr})
 
 
 def write_word(paper: Paper) -> bytes:

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import json
 from collections.abc import Sequence
 from datetime import datetime
 from typing import Any
@@ -17,22 +18,32 @@ from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.locking import reload_row
 from tequio.kit.policy import Refused, require
 from tequio.kit.text import fold
+from tequio.people.models import Post
+from tequio.people.queries import Officer
 from tequio.record.actions import audit, record
 from tequio.training.actions._classroom import hold_workshop, name_workshop, take_line
 from tequio.training.certificates import events, policies, queries
 from tequio.training.certificates.actions._letters import send_certificate
 from tequio.training.certificates.models import Certificate, CertificateList
 from tequio.training.certificates.queries.verifying import make_code, seal_name
-from tequio.training.certificates.vocab import PADDING, Ground
+from tequio.training.certificates.vocab import MOST_SIGNERS, PADDING, Ground
 from tequio.training.models import Workshop
 from tequio.training.policies import can_follow_up_workshop, can_manage_workshop
 
 
 @transaction.atomic
 def issue_certificates(
-    *, workshop: Workshop, again: Certificate | None = None, actor: Actor, at: datetime
+    *,
+    workshop: Workshop,
+    again: Certificate | None = None,
+    signers: Sequence[Post | None] = (None,),
+    actor: Actor,
+    at: datetime,
 ) -> list[Certificate]:
-    """Issue and mail a certificate to whoever attended and never had one; or a new one for one that was revoked."""
+    """Issue and mail a certificate to whoever attended and never had one; or a new one for one that was revoked.
+
+    Among `signers`, None is the office that issues them. A new one is signed by whoever signed the revoked one.
+    """
     workshop = hold_workshop(workshop)
     require(can_follow_up_workshop(actor, workshop, at))
     made = []
@@ -45,7 +56,9 @@ def issue_certificates(
         )
     if not made:
         raise Refused(None, _("Everybody who was checked in already has a certificate."))
-    document, text = encode_document(_describe_certificates(workshop, made, at))
+    signed = json.loads(again.issued_in.document).get("signers") if again else None
+    signed = signed or _describe_signers(workshop, signers, actor)
+    document, text = encode_document(_describe_certificates(workshop, made, at) | {"signers": signed})
     listed = CertificateList.objects.create(workshop=workshop, document=document, sha256=text)
     for one in made:
         one.issued_in = listed
@@ -123,6 +136,21 @@ def erase_holders(*, people: QuerySet[Registration], actor: Actor, at: datetime)
 
 def _lock_certificate(certificate: Certificate) -> Certificate:
     return reload_row(hold_workshop(certificate.workshop).certificates, certificate.pk)
+
+
+def _describe_signers(workshop: Workshop, posts: Sequence[Post | None], actor: Actor) -> list[dict[str, str]]:
+    """Name posts, never people: the list is public for ever."""
+    posts = list(dict.fromkeys(posts))
+    if len(posts) > MOST_SIGNERS or not set(posts) <= {None, *queries.list_posts(workshop.jurisdiction)}:
+        raise Refused(None, _("Choose up to three posts of the directory."))
+    signers = []
+    for post in posts:
+        if post:
+            signers.append({"post": post.public_id, "title": post.label, "institution": post.institution.name})
+        elif isinstance(actor, Officer):
+            own = actor.office.institution
+            signers.append({"post": "", "title": actor.office.title.removesuffix(f" · {own}"), "institution": own.name})
+    return signers
 
 
 def _describe_certificates(workshop: Workshop, made: Sequence[Certificate], at: datetime) -> dict[str, Any]:

@@ -2,14 +2,21 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Mapping
+from typing import Any
+
 from django.core import signing
-from django.db.models import Q, QuerySet
+from django.db.models import F, OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import Coalesce
+from django.shortcuts import get_object_or_404
 
 from tequio.gatherings.registration.models import Registration
 from tequio.gatherings.registration.queries import find_attendees
 from tequio.kit.text import fold
-from tequio.people.models import Jurisdiction
-from tequio.training.certificates.models import Certificate
+from tequio.people.models import Contact, Jurisdiction, Post
+from tequio.people.vocab import ContactKind
+from tequio.training.certificates.models import Certificate, CertificateList
 from tequio.training.models import Workshop
 
 _LINKS = "training.certificate"
@@ -36,6 +43,36 @@ def find_uncertified(workshop: Workshop, again: Certificate | None = None) -> Qu
 def find_bare(workshop: Workshop) -> QuerySet[Registration]:
     """Return who attended and has no valid certificate."""
     return find_attendees(workshop.gathering).exclude(name="").exclude(certificates__revoked_for="")
+
+
+def list_posts(place: Jurisdiction) -> QuerySet[Post]:
+    """Return the posts of the directory that can sign."""
+    found = Post.objects.listed().filter(institution__jurisdiction=place, institution__ended_on=None, merged_into=None)
+    return found.select_related("institution")
+
+
+def find_with_last_signers(workshops: QuerySet[Workshop], public_id: str) -> tuple[Workshop, list[str]]:
+    """Return a workshop, and the public ids of the posts that signed its organiser's last certificates. One query."""
+    lists = CertificateList.objects.alias(organiser=Coalesce("workshop__gathering__convener_id", 0)).filter(
+        workshop__gathering__jurisdiction=OuterRef("gathering__jurisdiction"),
+        organiser=Coalesce(OuterRef("gathering__convener_id"), 0),
+    )
+    last = Subquery(lists.order_by("-pk").values("document")[:1])
+    found = get_object_or_404(workshops.select_related("gathering__seating").annotate(last=last), public_id=public_id)
+    return found, [one["post"] for one in json.loads(found.last or "{}").get("signers", ())]
+
+
+def read_signers(says: Mapping[str, Any]) -> tuple[tuple[str, str, str], ...]:
+    """Return name, post and institution of whoever signs a list. Only a name that the directory publishes is told."""
+    signers = says.get("signers", ())
+    held = Contact.objects.filter(post__public_id__in=[one["post"] for one in signers if one["post"]])
+    held = held.filter(Q(ends_on=None) | Q(ends_on__gte=says["issued_on"]), kind=ContactKind.NAME)
+    # Whoever held the post then comes last.
+    found = held.order_by(F("ends_on").desc(nulls_first=True), "pk").values_list(
+        "post__public_id", "value", "is_public"
+    )
+    names = {post: name if is_public else "" for post, name, is_public in found}
+    return tuple((names.get(one["post"], ""), one["title"], one["institution"]) for one in signers)
 
 
 def write_holder_token(certificate: Certificate) -> str:

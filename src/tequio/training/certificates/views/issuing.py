@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -12,19 +13,18 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
-from tequio.gatherings.registration.queries import seating_of
 from tequio.gatherings.registration.queries.doubles import count_doubles
 from tequio.kit.clock import now
 from tequio.kit.policy import require
-from tequio.people.queries import Request
+from tequio.people.queries import Officer, Request
 from tequio.training.certificates import actions, exports, policies, queries
-from tequio.training.certificates.forms import GroundForm, HolderForm
+from tequio.training.certificates.forms import GroundForm, HolderForm, SignersForm
 from tequio.training.certificates.models import Certificate
 from tequio.training.certificates.views.verifying import answer_sheet
 from tequio.training.certificates.vocab import PAGE_SIZE
 from tequio.training.models import Workshop
 from tequio.training.policies import can_follow_up_workshop, can_manage_workshop
-from tequio.training.queries import find_workshop
+from tequio.training.queries import find_workshop, workshops_of
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted, showing_refusals
 from tequio.web.page import keep_private, page
@@ -35,26 +35,17 @@ from tequio.web.ways import Link
 @login_required
 def list_certificates(request: Request, public_id: str) -> HttpResponse:
     """Show who has a certificate and how many lack one; issue theirs."""
-    workshop = _find_managed(request, public_id)
-    if request.method == "POST":
+    workshop, form = _ask_signers(request, public_id)
+    if form.is_valid():
         again = _find_certificate(request, public_id, key) if (key := request.POST.get("again")) else None
         with showing_refusals(request):
-            actions.issue_certificates(workshop=workshop, again=again, actor=request.actor, at=now())
+            actions.issue_certificates(workshop=workshop, again=again, **form.arguments, actor=request.actor, at=now())
             messages.success(
                 request, _("The certificates were issued. Whoever gave an email address gets a private link.")
             )
         return redirect(request.get_full_path())
-    bare = dict(queries.find_bare(workshop).values_list("pk", "certificates"))
-    shown = {
-        "gathering": workshop.gathering,
-        "seating": seating_of(workshop.gathering),
-        "lacking": sum(not revoked for revoked in bare.values()),
-        "doubles": count_doubles(workshop.gathering),
-        "bare": bare,
-        "may_issue": can_follow_up_workshop(request.actor, workshop, now()),
-        "found": _turn_page(request, workshop),
-    }
-    return keep_private(page(request, "training/certificates/list.html", status=200, workshop=workshop, **shown))
+    shown = _describe_holders(request, workshop)
+    return keep_private(page(request, "training/certificates/list.html", status=200, form=form, **shown))
 
 
 @login_required
@@ -107,6 +98,27 @@ def revoke(request: Request, public_id: str, certificate: str) -> HttpResponse:
         done=_("This certificate was revoked."),
         names_people=True,
     )
+
+
+def _ask_signers(request: Request, public_id: str) -> tuple[Workshop, SignersForm]:
+    workshop, last = queries.find_with_last_signers(workshops_of(request.jurisdiction, request.actor), public_id)
+    require(can_manage_workshop(request.actor, workshop))
+    own = request.actor.office.title if isinstance(request.actor, Officer) else "—"
+    return workshop, SignersForm(posted(request), posts=queries.list_posts(request.jurisdiction), last=last, own=own)
+
+
+def _describe_holders(request: Request, workshop: Workshop) -> dict[str, Any]:
+    bare = dict(queries.find_bare(workshop).values_list("pk", "certificates"))
+    return {
+        "workshop": workshop,
+        "gathering": workshop.gathering,
+        "seating": getattr(workshop.gathering, "seating", None),
+        "lacking": sum(not revoked for revoked in bare.values()),
+        "doubles": count_doubles(workshop.gathering),
+        "bare": bare,
+        "may_issue": can_follow_up_workshop(request.actor, workshop, now()),
+        "found": _turn_page(request, workshop),
+    }
 
 
 def _find_managed(request: Request, public_id: str) -> Workshop:
