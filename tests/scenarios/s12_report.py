@@ -24,12 +24,8 @@ ASKED = {
 }
 DELIVERED = [{"step": f"Hito {n}", "title": f"Entregable {n}", "url": f"https://nl.example/{n}"} for n in range(1, 8)]
 UNLINKED = {"step": "Hito 8", "title": "Memoria de los talleres", "url": ""}
-FIGURES = {
-    "Ejemplares entregados": "448",
-    "Instituciones que se comprometieron": "7",
-    "Prácticas comprometidas": "13",
-    "Talleres y capacitaciones": "14",
-}
+FIGURES = {"Ejemplares entregados": "448", "Talleres y capacitaciones": "14"}
+COUNTED = ("448 ejemplares", "su carta 7 instituciones", "se comprometieron 13 prácticas", "14 talleres")
 
 
 def walk(world: SimpleNamespace) -> None:
@@ -71,6 +67,14 @@ def anybody_reads_it(page: Any) -> None:
     assert {label: shown.get(label) for label in FIGURES} == FIGURES
     paper = download(page, "Descargar (PDF)")
     assert [label for label, value in FIGURES.items() if f"{value} {label}" not in paper] == []
-    wanted = (WORDS, LEARNED, *FUTURE, *ASKED, *ASKED.values(), *(one["title"] for one in (*DELIVERED, UNLINKED)))
+    wanted = (
+        WORDS,
+        LEARNED,
+        *COUNTED,
+        *FUTURE,
+        *ASKED,
+        *ASKED.values(),
+        *(one["title"] for one in (*DELIVERED, UNLINKED)),
+    )
     for text in (read(page), paper):
         assert [one for one in (*wanted, "Vacía: no hay liga") if one not in text] == []

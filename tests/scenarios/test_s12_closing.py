@@ -89,6 +89,7 @@ def test_the_final_report_is_assembled_and_an_empty_link_is_listed(site: str) ->
             "Fuente: Archivo de la mesa",
             "Museo Metropolitano de Monterrey",
             "Una hoja de ruta ayuda.",
+            "Firmaron su carta 7 instituciones. En total se comprometieron 13 prácticas.",
             *(f"Paso {n} Entregable {n}" for n in range(1, 9)),
             "Entregable 5 Vacía",
             *(words for row in left["rows"] for words in row),
@@ -99,4 +100,4 @@ def test_the_final_report_is_assembled_and_an_empty_link_is_listed(site: str) ->
     figures = [
         one["values"] for part in report.editions.get().document["parts"] for one in part["blocks"] if "values" in one
     ]
-    assert [[value for value, _label in row] for row in figures[-2:]] == [["448", "148", "300"], ["7", "13", "0"]]
+    assert [[value for value, _label in row] for row in figures] == [["6", "448", "13"]], "what is overdue comes first"

@@ -39,16 +39,24 @@ def keep_digits[**P, R](write: Callable[P, R]) -> Callable[P, R]:
 
     It is for what fills a table, answers a program, or is stored or hashed. It does not reach into a generator.
     """
+    return _choose_writing(write, is_in_digits=True)
 
+
+def keep_words[**P, R](write: Callable[P, R]) -> Callable[P, R]:
+    """Let a function write as a page does, also within `keep_digits`: it is for the prose of what is stored."""
+    return _choose_writing(write, is_in_digits=False)
+
+
+def _choose_writing[**P, R](write: Callable[P, R], *, is_in_digits: bool) -> Callable[P, R]:
     @wraps(write)
-    def in_digits(*args: P.args, **kwargs: P.kwargs) -> R:
-        before = _KEEPS_DIGITS.set(True)
+    def as_chosen(*args: P.args, **kwargs: P.kwargs) -> R:
+        before = _KEEPS_DIGITS.set(is_in_digits)
         try:
             return write(*args, **kwargs)
         finally:
             _KEEPS_DIGITS.reset(before)
 
-    return in_digits
+    return as_chosen
 
 
 def write_day(day: date | str | None) -> str:

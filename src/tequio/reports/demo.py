@@ -5,7 +5,6 @@ from __future__ import annotations
 from collections.abc import Mapping
 from datetime import date
 from io import BytesIO
-from itertools import cycle
 from pathlib import Path
 from typing import Any
 
@@ -23,13 +22,17 @@ from tequio.plans.actions import close_reporting, save_deliverables
 from tequio.plans.models import ActionPlan
 from tequio.reports import actions
 from tequio.reports.models import Report
+from tequio.reports.queries.arranging import place_photos
+from tequio.reports.queries.passages import list_chapters
 from tequio.reports.vocab import KINDS
 from tequio.tracking.actions import report_prior_status, submit_evidence
 from tequio.tracking.evaluations.actions import link_gathering
+from tequio.training.cards.actions import publish_picture
 from tequio.training.models import Workshop
 
 _Told = Mapping[str, Any]
 _FONT = Path(font_source_sans_pro.__file__).with_name("files") / "SourceSansPro-Semibold.ttf"
+_SKINS = ("#8a6a52", "#b98b66", "#6f4e37")
 _DYES = ("#a83245", "#3f6aa6", "#e3a62f", "#2f7d64")
 
 
@@ -50,8 +53,20 @@ def tell_report(plan: ActionPlan, told: _Told, who: _Told) -> None:
     report = actions.begin_report(jurisdiction=place, **asked, **who)
     for key, text in told["words"].items():
         actions.write_passage(report=report, key=key, text=text, **who)
+    if "photographs" in told:
+        _place_photographs(report, told["photographs"], who)
     if told.get("publish"):
         actions.publish_report(report=report, **who)
+
+
+def _place_photographs(report: Report, told: _Told, who: _Told) -> None:
+    """Each is named by how its text begins; the one without a chapter is the cover."""
+    every = place_photos(list_chapters(report.draft), {})
+    places = {
+        file: key for file, one in every.items() for said, key in told.items() if one.block["alt"].startswith(said)
+    }
+    cover = next(file for file, key in places.items() if not key)
+    actions.lay_out_report(report=report, layout={"cover": cover, "places": places}, **who)
 
 
 def tell_next_version(plan: ActionPlan, told: _Told, who: _Told) -> None:
@@ -114,19 +129,36 @@ def tell_photograph(plan: ActionPlan, told: _Told, who: _Told) -> None:
     _hand_in(plan, told, who, kind=EvidenceKind.PHOTOGRAPH, title=told["title"], licence=Licence.CC0, upload=upload)
 
 
+def tell_gallery(plan: ActionPlan, told: _Told, who: _Told) -> None:
+    """Show drawings in the gallery of a workshop, where the original has photographs."""
+    workshop = Workshop.objects.get(gathering__jurisdiction=plan.jurisdiction, gathering__title=told["workshop"])
+    for alt, people in told["drawings"]:
+        upload = SimpleUploadedFile("ilustracion.png", draw_people(people, told["mark"]))
+        values = {"upload": upload, "alt": alt, "credit": told["credit"], "licence": Licence.CC0, "consent": "makers"}
+        publish_picture(workshop=workshop, values=values | {"shows_personal_data": False}, **who)
+
+
 def draw_people(count: int, mark: str) -> bytes:
-    """Draw some people behind a table, under a line that says what the picture is."""
-    picture = Image.new("RGB", (900, 300), "#f3ede2")
-    pen, step = ImageDraw.Draw(picture), 800 / count
-    size = min(step * 0.42, 40)
-    pen.text((24, 14), mark, "#211c18", ImageFont.truetype(_FONT, 22))
-    for place, dye in zip(range(count), cycle(_DYES)):
-        x, top = 50 + step * (place + 0.5), 220 - size * (1.6 + place % 3 / 6)
-        pen.rounded_rectangle((x - size, top, x + size, 240), size * 0.7, dye)
-        pen.circle((x, top - size * 0.75), size * 0.62, "#8a6a52")
-    pen.rounded_rectangle((30, 220, 870, 250), 6, "#8d8376")
+    """Draw some people at two tables, below a board that says what the picture is."""
+    picture = Image.new("RGB", (2400, 1600), ("#f3ede2", "#dbe9df", "#dde5f1")[count % 3])
+    pen = ImageDraw.Draw(picture)
+    pen.rectangle((0, 1080, 2400, 1600), "#d9c7a8")
+    pen.rounded_rectangle((480, 180, 1920, 680), 16, "#fbf8f2", "#8d8376", 12)
+    pen.text((1200, 270), mark, "#211c18", ImageFont.truetype(_FONT, 60), "mm")
+    for note in range(count):
+        x, y = 590 + note % 8 * 158, 360 + note // 8 % 2 * 145 + note * 7 % 3 * 8
+        pen.rectangle((x, y, x + 110, y + 110), _DYES[(note * 3 + count) % 4])
+    for row, (seated, edge, size) in enumerate(((count - count // 2, 1080, 92), (count // 2, 1440, 112))):
+        for place in range(seated):
+            x, top = 160 + 2080 * (place + 0.5) / seated, edge - size * (1.7 + (place + row) % 3 / 6)
+            pen.rounded_rectangle(
+                (x - size, top, x + size, edge + 40), size * 0.7, _DYES[(place + row * 2 + count) % 4]
+            )
+            pen.circle((x, top - size * 0.84), size * 0.68, "#211c18")
+            pen.circle((x, top - size * 0.68), size * 0.58, _SKINS[(place + row) % 3])
+        pen.rounded_rectangle((100, edge, 2300, edge + 70), 12, "#8d6b4a")
     written = BytesIO()
-    picture.save(written, "PNG")
+    picture.reduce(2).save(written, "PNG")
     return written.getvalue()
 
 
@@ -151,4 +183,5 @@ TELLERS = {
     "finished_before": tell_finished,
     "reporting_closed": tell_last_day,
     "drawn_photograph": tell_photograph,
+    "drawn_gallery": tell_gallery,
 }

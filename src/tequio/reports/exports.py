@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator, Mapping
+from datetime import date
 from hashlib import sha256
 from typing import Any
 
@@ -17,7 +18,9 @@ from tequio.files.models import File
 from tequio.paper import opendocument, typeset, word
 from tequio.paper.passages import Returned, read_passages
 from tequio.paper.writing import Block, Figures, Heading, Items, Paper, Paragraph, Passage, Photo, Picture, Table
+from tequio.people.queries import make_letterhead
 from tequio.reports.models import Draft, Report
+from tequio.reports.queries.arranging import ANNEX
 from tequio.reports.queries.documents import (
     Document,
     find_photos,
@@ -27,6 +30,7 @@ from tequio.reports.queries.documents import (
     say_version,
     write_document,
 )
+from tequio.reports.queries.linking import shape_links
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.queries.shaping import find_own_pictures
 from tequio.reports.vocab import MOST_OUTSIDE
@@ -42,7 +46,7 @@ _FORMER_STAMP = re.compile(
     r"(?:Borrador|Draft|Versión|Version)\b.* (?:Datos al|Data of) [\d/]{10}, "
     r"(?:cuando el registro público tenía|when the public record held) [\d,]+ (?:hechos|facts)\."
 )
-_LONGEST_HEADER = 90
+_LONGEST_HEADER = 115
 _LEAST_FOR_CONTENTS = 4  # chapters
 
 
@@ -61,7 +65,17 @@ def find_outside(draft: Draft, returned: Returned) -> list[str]:
     written = (read_passages(write_file(report, one, "docx"), is_rich=True) for one in documents)
     ours = {text for one in written for text in one.outside}
     ours |= {text for text in returned.outside if _FORMER_STAMP.match(text)}
+    former = {" ".join(text.split()) for one in documents for text in _list_addressed(one)}
+    ours |= {text for text in returned.outside if " ".join(text.split()) in former}
     return [text for text in dict.fromkeys(returned.outside) if text not in ours][:MOST_OUTSIDE]
+
+
+def _list_addressed(document: Document) -> Iterator[str]:
+    """Yield its texts that hold an address, and their lines: the files of 0.2.0 printed them as they are."""
+    for block in (one for part in document["parts"] for one in part["blocks"]):
+        cells = (cell for row in block.get("rows", ()) for cell in row)
+        for text in (block.get("text", ""), *block.get("lines", ()), *cells):
+            yield from (text, *text.split("\n")) if "://" in text else ()
 
 
 def lay_paper(report: Report, document: Document) -> Paper:
@@ -71,17 +85,22 @@ def lay_paper(report: Report, document: Document) -> Paper:
     pictures = files.read_pictures(find_own_pictures(document))
     blocks = [block for part in document["parts"] for block in _lay_part(part, photos, pictures)]
     closing = (document["credit"], f"{licence} {terms}".strip(), f"{stamp} {document.get('reason', '')}".strip())
+    cover = _lay_photo(document["cover"], photos) if "cover" in document else None
+    chapters = sum(part["level"] == 1 for part in document["parts"])
+    issued_on = date.fromisoformat(document["issued_on"]) if "version" in document else None
     return Paper(
         title=document["title"],
         subtitle=f"{document['subtitle']}\n{document['credit']}",
         language=translation.to_locale(document["language"]).replace("_", "-"),
         dated=document["data_on"],
-        header=f"{document['subtitle']} · {Truncator(document['title']).chars(_LONGEST_HEADER)}",
+        header=Truncator(document["title"]).chars(_LONGEST_HEADER),
+        letterhead=make_letterhead(report.jurisdiction, institution=report.author, day=issued_on),
+        cover=cover if isinstance(cover, Photo) else None,
         footer=say_version(document),
         subject=document["subtitle"],
         blocks=(*blocks, Heading(_("Credit and licence")), *map(Paragraph, closing)),
         address=settings.BASE_URL + report.get_absolute_url() if "version" in document else "",
-        has_contents=sum(part["level"] == 1 for part in document["parts"]) >= _LEAST_FOR_CONTENTS,
+        has_contents=isinstance(cover, Photo) or chapters >= _LEAST_FOR_CONTENTS,
         mark=f"{report.public_id} {document['revision']} {mark_stamp(document)}",
     )
 
@@ -92,22 +111,23 @@ def _lay_part(part: Mapping[str, Any], photos: Mapping[str, File], pictures: Map
         is_rich, missing = bool(part.get("is_rich")), _("A picture that stood here is not public.")
         yield Passage(part["key"], part["words"], part.get("prompt", ""), is_rich, part["level"], pictures, missing)
     for block in part["blocks"]:
-        yield _lay_photo(block, photos) if block["kind"] == "photo" else _lay_block(block, part["level"])
+        yield _lay_photo(block, photos) if block["kind"] == "photo" else _lay_block(shape_links(block), part)
 
 
-def _lay_block(block: Mapping[str, Any], level: int) -> Block:
+def _lay_block(block: Mapping[str, Any], part: Mapping[str, Any]) -> Block:
+    is_rich = bool(block.get("is_rich"))
     match block["kind"]:
         case "heading":
-            return Heading(block["text"], level + block["level"])
+            return Heading(block["text"], part["level"] + block["level"], is_listed=part["key"] != ANNEX)
         case "points" | "steps":
-            return Items(tuple(block["lines"]), is_numbered=block["kind"] == "steps")
+            return Items(tuple(block["lines"]), is_numbered=block["kind"] == "steps", is_rich=is_rich)
         case "table":
-            return Table(tuple(block["columns"]), tuple(map(tuple, block["rows"])), tuple(block["widths"]))
+            return Table(tuple(block["columns"]), tuple(map(tuple, block["rows"])), tuple(block["widths"]), is_rich)
         case "figures":
             return Figures(tuple((value, label) for value, label in block["values"]))
         case "picture":
             return Picture(block["svg"], block["alt"])
-    return Paragraph(block["text"], block["style"])
+    return Paragraph(block["text"], block["style"], is_rich=is_rich)
 
 
 def _lay_photo(block: Mapping[str, Any], photos: Mapping[str, File]) -> Block:

@@ -12,7 +12,7 @@ from django.core import signing
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import translation
 from django.utils.text import Truncator
-from django.utils.translation import gettext
+from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence.vocab import EvidenceKind
@@ -28,11 +28,12 @@ from tequio.plans.models import Milestone
 from tequio.reports import exports
 from tequio.reports.imports import Change
 from tequio.reports.models import Draft, Edition, Report
-from tequio.reports.queries.documents import mark_draft
-from tequio.reports.queries.passages import Chapter, mark_figures, mark_text, read_words
+from tequio.reports.queries import arranging
+from tequio.reports.queries.documents import find_photos, mark_draft
+from tequio.reports.queries.passages import Chapter, list_chapters, mark_figures, mark_text, read_words
 from tequio.reports.queries.reports import all_reports, offer_milestones, offer_own_subjects, written_by
 from tequio.reports.queries.showing import show_change
-from tequio.reports.vocab import ABOUT, LONGEST_LINE, Kind
+from tequio.reports.vocab import ABOUT, LONGEST_LINE, MOST_PHOTOS, Kind
 from tequio.tracking.vocab import NO_MILESTONE
 from tequio.web.downloads import TYPES
 from tequio.web.editor import PICTURE_LACKS, NewPicture, PictureField, RichTextarea
@@ -54,8 +55,11 @@ def _offer_things(things: Sequence[Any]) -> list[Any]:
 class BeginForm(RefusableForm):
     """What a report is about."""
 
-    def __init__(self, data: Any, *, kind: Kind, place: Jurisdiction, actor: Actor, about: str = "") -> None:
-        super().__init__(data, initial={"about": about, "language": settings.LANGUAGE_CODE})
+    def __init__(
+        self, data: Any, *, kind: Kind, place: Jurisdiction, actor: Actor, about: str = "", days: Sequence[str] = ()
+    ) -> None:
+        known = dict(zip(("first_on", "last_on"), days, strict=False))
+        super().__init__(data, initial={"about": about, "language": settings.LANGUAGE_CODE, **known})
         offered = offer_own_subjects(kind.about, place, actor) if kind.about in ABOUT else ()
         self.things = {one.public_id: one for one in offered}
         if kind.about in ABOUT:
@@ -135,6 +139,63 @@ class ChaptersForm(RefusableForm):
         order = sorted(self.keys, key=lambda key: (said[f"{key}-place"], said[f"{key}-place"] - was[key]))
         told = ((key, said[f"{key}-heading"], said.get(f"{key}-hidden")) for key in order)
         return {"chapters": [{"key": key, "heading": words, "is_hidden": out} for key, words, out in told if words]}
+
+
+class LayoutForm(RefusableForm):
+    """The figures that open a report, its cover, and the chapter of each photograph."""
+
+    NONE = "-"
+
+    def __init__(self, data: Any, *, draft: Draft) -> None:
+        super().__init__(data)
+        chapters, layout = list_chapters(draft), draft.layout
+        if offered := arranging.offer_figures(chapters):
+            self.fields["figures"] = forms.MultipleChoiceField(
+                label=_("The figures that open the report"),
+                help_text=_("Up to three. They stand large, below your first text."),
+                choices=[(one.name, f"{one.label}: {one.value}") for one in offered],
+                initial=[one.name for one in arranging.choose_first_figures(offered, layout)],
+                widget=forms.CheckboxSelectMultiple,
+                required=False,
+            )
+        every = arranging.place_photos(chapters, layout)
+        self.photos = dict(sorted(every.items(), key=lambda one: not one[1].now)[:MOST_PHOTOS])
+        if not self.photos:
+            return
+        cover = arranging.choose_cover(every, layout)
+        covers = (*self.photos, *[cover["file"]] * bool(cover))
+        self.fields["cover"] = forms.ChoiceField(
+            label=_("Cover"),
+            choices=[(one, one) for one in (self.NONE, *covers)],
+            initial=cover["file"] if cover else self.NONE,
+            required=False,
+        )
+        places = [(one.key, "– " * (one.level - 1) + Truncator(one.heading).chars(80)) for one in chapters]
+        for file, one in self.photos.items():
+            self.fields[f"place-{file}"] = forms.ChoiceField(
+                label=_("In which chapter it stands"),
+                choices=[*places, (self.NONE, pgettext_lazy("chapter", "In none"))],
+                initial=one.now or self.NONE,
+                required=False,
+            )
+            self.fields[f"place-{file}"].is_needed = True  # type: ignore[attr-defined]
+
+    @property
+    def rows(self) -> list[dict[str, Any]]:
+        """Each photograph with its field, and with its file while it is public."""
+        public = find_photos({"parts": [{"blocks": [one.block for one in self.photos.values()]}]})
+        return [
+            one.block | {"id": file, "file": public.get(file), "field": self[f"place-{file}"]}
+            for file, one in self.photos.items()
+        ]
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What was changed: all else goes on following the data."""
+        said = {name: self.cleaned_data[name] for name in self.changed_data}
+        chosen = {name: "" if one == self.NONE else one for name, one in said.items() if one != ""}
+        places = {file: chosen.pop(f"place-{file}") for file in self.photos if f"place-{file}" in chosen}
+        return {"layout": chosen | {"places": places}}
 
 
 class PassageForm(RefusableForm):

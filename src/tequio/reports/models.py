@@ -120,6 +120,8 @@ class Draft(Details):
     data = models.JSONField(default=dict, blank=True)
     # People's passages by their keys: `queries/passages.py`.
     words = models.JSONField(default=dict, blank=True)
+    # What people chose, where the usual does not do: its cover, its photographs' places, its first figures.
+    layout = models.JSONField(default=dict, blank=True)
     # Counts the changes of its words: a file that comes back says which one it was written from.
     revision = models.PositiveIntegerField(default=0)
     # While the worker gathers: since when, how many chapters are done, and the part that it is at.

@@ -2,9 +2,13 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import datetime
 from functools import partial
+from urllib.parse import urlencode
 
+from django.db.models import Q
+from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files.queries import Illustrated, illustrated
@@ -16,7 +20,8 @@ from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
 from tequio.kit.part import Part, leads_on, parts
 from tequio.people import queries as people
-from tequio.people.queries import Ability
+from tequio.people.queries import Ability, Officer
+from tequio.people.vocab import Publicity
 from tequio.plans.models import ActionPlan, Commitment
 from tequio.record import queries as record
 from tequio.reports import policies
@@ -24,9 +29,10 @@ from tequio.reports.lists import REPORTS
 from tequio.reports.partnership import slots as partnership
 from tequio.reports.proofs import slots as proofs
 from tequio.reports.queries import reports as queries
-from tequio.reports.vocab import MOST_CARDS, PART_CODE
+from tequio.reports.vocab import KINDS, MOST_CARDS, PART_CODE
 from tequio.reports.yearbook import slots as yearbook
-from tequio.tracking.queries.aspects import commitment_aspects, plan_aspects
+from tequio.tracking.models import Period
+from tequio.tracking.queries.aspects import commitment_aspects, period_aspects, plan_aspects
 from tequio.training import queries as training
 from tequio.training.models import Workshop
 
@@ -45,6 +51,26 @@ def _lead_to_reports(thing: ActionPlan | Commitment, _actor: Actor, _at: datetim
     about = {"commitment": thing} if isinstance(thing, Commitment) else {"plan": thing, "commitment": None}
     found = queries.published_reports().filter(**about)[:MOST_CARDS]
     return [Aspect(one.template.name, one.title, one.get_absolute_url(), one.kind == "final") for one in found]
+
+
+def _lead_from_period(period: Period, actor: Actor) -> Iterator[Aspect]:
+    """Lead from a closed period to the reports of its days, and an office to those that it can still begin."""
+    plan, place = period.plan, period.plan.jurisdiction
+    own = actor.institution_id if isinstance(actor, Officer) else None
+    subjects = {"self-assessment": plan.public_id, "oversight": "", "institution": ""}
+    found = queries.reports_for(actor, place).filter(Q(plan=plan) | Q(plan=None), kind__in=subjects)
+    written = list(found.filter(first_on=period.starts_on, last_on=period.ends_on).exclude(state=Publicity.WITHDRAWN))
+    for one in written:
+        url, state = (one.get_absolute_url(), one.credit) if one.is_public else (one.draft_url, _("Draft"))
+        yield Aspect(one.title, state, url)
+    if isinstance(actor, Officer):
+        subjects["institution"] = actor.office.institution.public_id
+    begun = {one.kind for one in written if one.institution_id in (None, own)}
+    for code, about in subjects.items():
+        if code not in begun and policies.can_choose_kind(actor, place, kind := KINDS[code]):
+            asked = urlencode({"de": about, "desde": period.starts_on, "hasta": period.ends_on})
+            url = f"{reverse('reports:begin', args=[place.slug, code])}?{asked}"
+            yield Aspect(_("Write: %(kind)s") % {"kind": kind.name}, kind.purpose, url)
 
 
 def _lead_from_workshop(workshop: Workshop, _actor: Actor, _at: datetime) -> Panel | None:
@@ -69,6 +95,7 @@ def fill() -> None:
     commitment_aspects.add_if_used(_lead_to_reports)
     plan_aspects.add_if_used(_lead_to_reports)
     illustrated.add(_find_illustrated)
+    period_aspects.add(lambda period, actor: list(_lead_from_period(period, actor)))
     training.panels.add(_lead_from_workshop)
     people.abilities.add(lambda: [Ability(_("Write and publish any report"), policies.can_keep_reports, PART_CODE)])
     for subject in (partnership, proofs, yearbook):

@@ -30,6 +30,7 @@ urlpatterns = [
     re_path(rf"{_ONE}/texto/(?P<key>[^/]+)/$", writing.write_passage, name="passage"),
     re_path(rf"{_ONE}/portada/$", beginning.describe_report, name="describe"),
     re_path(rf"{_ONE}/capitulos/$", beginning.arrange_chapters, name="chapters"),
+    re_path(rf"{_ONE}/fotografias/$", beginning.lay_out_report, name="layout"),
     re_path(rf"{_ONE}/traer/$", returning.bring_file, name="bring"),
     re_path(rf"{_ONE}/traer/guardar/$", returning.take_passages, name="take"),
     re_path(rf"{_ONE}/publicar/$", issuing.publish_report, name="publish"),

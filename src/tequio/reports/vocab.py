@@ -15,6 +15,8 @@ MOST_REMEMBERED = 30  # earlier wordings of a passage, by which a file that is o
 MOST_BROUGHT_PICTURES = 30  # new ones in a file that comes back
 MOST_OUTSIDE = 10  # changes outside people's words that a returned file is told of
 MOST_CARDS = 3  # reports on the page of a plan or of a commitment
+FIRST_FIGURES = 3  # that open a report
+MOST_PHOTOS = 60  # that people can place; any more stay where the site puts them
 PATIENT_SECONDS = 300  # after which nobody waits for the worker any more
 
 # What a report may be about, and how its form asks for it. A report about the place asks for nothing.

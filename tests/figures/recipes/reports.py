@@ -117,7 +117,8 @@ def read_issued(page, data):
     yield f"tenía {text['record_size']:,} anotaci"
     yield Label(r"/talleres/\S+")  # an address
     for block in (one for part in text["parts"] for one in part["blocks"]):
-        yield from re.findall(r"^\d+ respuestas anónimas", block.get("text", ""))
+        lines = "\n".join((block.get("text", ""), *block.get("lines", ()))).split("\n")
+        yield from (one for one in lines if re.search(r"\d", one) and re.search(r"[^\W\d]", one))
         yield from (f"{value} {label}" for value, label in block.get("values", ()))
         yield from (Near(cells[0], cell) for cells in block.get("rows", ()) for cell in cells if isinstance(cell, str))
 

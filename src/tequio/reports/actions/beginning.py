@@ -25,10 +25,12 @@ from tequio.record.actions import audit
 from tequio.reports import events, policies
 from tequio.reports.actions._locking import lock_report, show_details
 from tequio.reports.models import Draft, Report
+from tequio.reports.queries.arranging import offer_figures, place_photos
 from tequio.reports.queries.collecting import collect_data
+from tequio.reports.queries.passages import list_chapters
 from tequio.reports.queries.phases import keep_phases
 from tequio.reports.queries.reports import offer_subjects
-from tequio.reports.vocab import KINDS, LONGEST_LINE, MOST_CHAPTERS
+from tequio.reports.vocab import FIRST_FIGURES, KINDS, LONGEST_LINE, MOST_CHAPTERS
 
 
 @transaction.atomic
@@ -115,6 +117,32 @@ def arrange_chapters(*, report: Report, chapters: Sequence[Mapping[str, Any]], a
     draft.outline = outline
     draft.save()
     audit(events.ReportDrafted(**report.envelope, after={"chapters": len(outline)}), actor=actor, at=at)
+    return report
+
+
+@transaction.atomic
+def lay_out_report(*, report: Report, layout: Mapping[str, Any], actor: Actor, at: datetime) -> Report:
+    """Choose the `cover`, the `places` of some photographs or the first `figures` (`queries/arranging.py`)."""
+    report = lock_report(report)
+    require(policies.can_write_report(actor, report))
+    draft = report.draft
+    chapters = list_chapters(draft)
+    photos, places, figures = place_photos(chapters, {}), layout.get("places", {}), layout.get("figures", ())
+    if len(figures) > FIRST_FIGURES:
+        raise Refused("figures", _("Choose at most %(n)s figures.") % {"n": FIRST_FIGURES})
+    if not (
+        {layout.get("cover", ""), *places} <= {"", *photos}
+        and set(places.values()) <= {"", *(one.key for one in chapters)}
+        and set(figures) <= {one.name for one in offer_figures(chapters)}
+    ):
+        raise Refused(None, _("Choose one of the available options."))
+    chosen = {name: layout[name] for name in ("cover", "figures") if name in layout}
+    after = draft.layout | chosen | {"places": draft.layout.get("places", {}) | dict(places)}
+    if after == draft.layout:
+        return report
+    before, draft.layout = draft.layout, after
+    draft.save()
+    audit(events.ReportDrafted(**report.envelope, before=before, after=after), actor=actor, at=at)
     return report
 
 

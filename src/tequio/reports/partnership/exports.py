@@ -12,6 +12,7 @@ from tequio.paper.opendocument import write_odt
 from tequio.paper.typeset import pdf
 from tequio.paper.word import write_docx
 from tequio.paper.writing import Block, Heading, Items, Paper, Paragraph
+from tequio.people.queries import make_letterhead
 from tequio.reports.partnership.queries import Entry, Filled
 from tequio.web.templatetags.tequio import day
 
@@ -34,6 +35,7 @@ def _build_paper(filled: Filled) -> Paper:
         dated=filled.on.isoformat(),
         header=f"{place} · {filled.plan.name}",
         footer=_("Data of %(day)s") % {"day": day(filled.on)},
+        letterhead=make_letterhead(filled.plan.jurisdiction, day=filled.on),
         subject=str(filled.thing),
         keywords=(place, "OGP"),
         blocks=(

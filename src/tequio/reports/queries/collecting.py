@@ -1,7 +1,8 @@
 """What the site tells for the chapters of a report, as JSON that a draft keeps.
 
 A chapter is a list of parts: its own, and one for each subchapter. A part has a key, a heading, `blocks` to print,
-`figures` by key as label and value, and `gaps`.
+`figures` by key as label and value, and `gaps`. Where it has any, also the `ranks` of the figures that may open the
+report, `spares` (photographs to choose from) and `proofs` for the annex, each `after` so many of its blocks.
 """
 
 from __future__ import annotations
@@ -21,7 +22,7 @@ from tequio.record import queries as record
 from tequio.reports.models import Report
 from tequio.reports.queries.reports import offer_subjects
 from tequio.reports.sections import SECTIONS
-from tequio.reports.sections.telling import Figure, Gap, Scope, Shot, Subchapter, Told
+from tequio.reports.sections.telling import Figure, Gap, Printed, Proof, Scope, Shot, Source, Subchapter, Told
 
 Part = dict[str, Any]
 Progress = Callable[[int, str], None]  # is told how many chapters are done, and the heading of the part that follows
@@ -55,9 +56,14 @@ def collect_data(
         for done, chapter in enumerate(outline):
             if section := SECTIONS.get(chapter.get("section", "")):
                 tell(done, chapter["heading"])
-                data[chapter["key"]] = _cut_parts(chapter["key"], section(scope), done, tell)
-    _pin_photos(block for parts in data.values() for part in parts for block in part["blocks"])
+                data[chapter["key"]] = _cut_parts(chapter, section(scope), done, tell)
+    _pin_photos(block for parts in data.values() for part in parts for block in list_blocks(part))
     return Collected(data, today, size)
+
+
+def list_blocks(part: Part) -> list[dict[str, Any]]:
+    """Return what a part prints, and the photographs that it may."""
+    return [*part["blocks"], *part.get("spares", ())]
 
 
 def _pin_photos(blocks: Iterable[dict[str, Any]]) -> None:
@@ -70,8 +76,8 @@ def _pin_photos(blocks: Iterable[dict[str, Any]]) -> None:
         one["sha256"] = copies.get(one["file"], "")
 
 
-def _cut_parts(key: str, told: Iterable[Told], done: int, tell: Progress) -> list[Part]:
-    parts = [open_part(key)]
+def _cut_parts(chapter: Mapping[str, Any], told: Iterable[Told], done: int, tell: Progress) -> list[Part]:
+    parts = [open_part(key := chapter["key"])]
     for one in told:
         part = parts[-1]
         match one:
@@ -82,6 +88,15 @@ def _cut_parts(key: str, told: Iterable[Told], done: int, tell: Progress) -> lis
                 part["gaps"].append([str(one.says), one.url])
             case Figure():
                 _add_figure(part, one)
+                if one.rank or (one.is_shown and len(parts) == 1):
+                    part.setdefault("ranks", {})[one.key] = one.rank
+            case Shot(is_spare=True):
+                part.setdefault("spares", []).append(_write_block(one))
+            case Proof():
+                _add_proof(part, one, after=len(part["blocks"]))
+            case Source():
+                title = one.title or part["heading"] or chapter["heading"]
+                _add_proof(part, Proof(_("Where to read more"), (Items((f"{title}\n{one.url}",)),)), after=None)
             case _:
                 part["blocks"].append(_write_block(one))
     return parts
@@ -90,6 +105,11 @@ def _cut_parts(key: str, told: Iterable[Told], done: int, tell: Progress) -> lis
 def open_part(key: str, heading: str = "") -> Part:
     """Return a part that tells nothing yet."""
     return {"key": key, "heading": heading, "blocks": [], "figures": {}, "gaps": []}
+
+
+def _add_proof(part: Part, proof: Proof, after: int | None) -> None:
+    blocks = list(map(_write_block, proof.blocks))
+    part.setdefault("proofs", []).append({"title": str(proof.title), "blocks": blocks, "after": after})
 
 
 def _add_figure(part: Part, figure: Figure) -> None:
@@ -101,7 +121,7 @@ def _add_figure(part: Part, figure: Figure) -> None:
         blocks[-1]["values"].append([value, label])
 
 
-def _write_block(block: Heading | Paragraph | Items | Table | Picture | Shot) -> dict[str, Any]:
+def _write_block(block: Printed | Shot) -> dict[str, Any]:
     match block:
         case Heading():
             return {"kind": "heading", "text": str(block.text), "level": block.level}
@@ -115,4 +135,6 @@ def _write_block(block: Heading | Paragraph | Items | Table | Picture | Shot) ->
         case Picture():
             return {"kind": "picture", "svg": str(block.svg), "alt": str(block.alt)}
         case Shot():
-            return {"kind": "photo"} | {name: str(value) for name, value in vars(block).items()}
+            return {"kind": "photo"} | {
+                name: str(getattr(block, name)) for name in ("file", "alt", "caption", "credit")
+            }

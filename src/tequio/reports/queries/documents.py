@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from typing import Any
 
 from django.utils import translation
@@ -14,23 +15,25 @@ from tequio.files.vocab import LICENCE_URL, Licence
 from tequio.kit.canonical import encode_document
 from tequio.kit.event import json_value
 from tequio.reports.models import Draft, Edition
+from tequio.reports.queries.arranging import ANNEX, arrange_blocks, choose_cover, place_photos, write_first_figures
 from tequio.reports.queries.passages import Chapter, list_chapters, read_words
 from tequio.reports.queries.shaping import shape_parts
 from tequio.web.templatetags.tequio import day, thousands
 
 Document = Mapping[str, Any]
 DETAILS = ("title", "credit", "licence", "data_on", "record_size")
-_SAID = ("title", "credit", "licence", "parts")  # a stamp alone says nothing
+_SAID = ("title", "credit", "licence", "parts", "cover")  # a stamp alone says nothing
 
 
 def write_document(draft: Draft, *, with_prompts: bool = False) -> dict[str, Any]:
     """Return what a draft says. `with_prompts`, for its writers, also the parts that only wait for words."""
-    report, chapters = draft.report, list_chapters(draft)
+    report, told = draft.report, list_chapters(draft)
     with translation.override(report.language):
         unsaid = [one for one in (str(report.template.name), report.period) if one not in draft.title]
-    shown = {one.key for one in chapters if one.blocks or _words_of(draft, one) or (with_prompts and one.prompt)}
-    shown |= {key.partition(".")[0] for key in shown}
+        parts = _write_parts(draft, told, with_prompts)
+    cover = choose_cover(place_photos(told, draft.layout), draft.layout)
     return {name: json_value(getattr(draft, name)) for name in DETAILS} | {
+        **({"cover": cover} if cover else {}),
         "type": "report",
         "id": report.urn,
         "jurisdiction": report.jurisdiction.urn,
@@ -40,10 +43,23 @@ def write_document(draft: Draft, *, with_prompts: bool = False) -> dict[str, Any
         "last_on": json_value(report.last_on),
         "subtitle": " · ".join((report.jurisdiction.name, *unsaid)),
         "revision": draft.revision,
-        "parts": shape_parts(
-            report.urn, [_write_part(draft, one, with_prompts) for one in chapters if one.key in shown]
-        ),
+        "parts": shape_parts(report.urn, parts),
     }
+
+
+def _write_parts(draft: Draft, told: Sequence[Chapter], with_prompts: bool) -> list[dict[str, Any]]:
+    """The first figures follow the words of the first chapter that is printed."""
+    chapters, annex = arrange_blocks(told, draft.layout)
+    opening = write_first_figures(told, draft.layout)
+    shown = {one.key.partition(".")[0] for one in chapters if one.blocks or _words_of(draft, one)}
+    if opening:
+        at = next((at for at, one in enumerate(chapters) if one.key in shown), 0)
+        chapters[at] = replace(chapters[at], blocks=[*opening, *chapters[at].blocks])
+    if annex:
+        chapters.append(Chapter(ANNEX, _("Annexes: proofs and sources"), 1, "", annex, {}, []))
+    shown = {one.key for one in chapters if one.blocks or _words_of(draft, one) or (with_prompts and one.prompt)}
+    shown |= {key.partition(".")[0] for key in shown}
+    return [_write_part(draft, one, with_prompts) for one in chapters if one.key in shown]
 
 
 def _words_of(draft: Draft, chapter: Chapter) -> str:
@@ -58,13 +74,13 @@ def _write_part(draft: Draft, chapter: Chapter, with_prompts: bool) -> dict[str,
 def is_news(draft: Draft, edition: Edition | None) -> bool:
     """Tell whether a draft says something that a version does not."""
     told = write_document(draft)
-    return not edition or any(told[name] != edition.document[name] for name in _SAID)
+    return not edition or any(told.get(name) != edition.document.get(name) for name in _SAID)
 
 
 def mark_draft(draft: Draft) -> str:
     """Return a short name for all that a draft says."""
     told = write_document(draft)
-    return encode_document([told[name] for name in _SAID])[1][:16]
+    return encode_document([told[name] for name in _SAID if name in told])[1][:16]
 
 
 def mark_stamp(document: Document) -> str:
@@ -100,5 +116,13 @@ def find_photos(document: Document) -> dict[str, File]:
     return {one.public_id: one for one in found if one.pk in public and one.is_picture and files.holds(one.public_copy)}
 
 
+def find_cover(document: Document) -> dict[str, Any] | None:
+    """Return the photograph of its cover with its file, while everybody may see it."""
+    cover = document.get("cover")
+    file = cover and find_photos({"cover": cover, "parts": ()}).get(cover["file"])
+    return cover | {"file": file} if cover and file else None
+
+
 def _list_blocks(document: Document) -> Iterator[Mapping[str, Any]]:
-    return (block for part in document["parts"] for block in part["blocks"])
+    yield from [document["cover"]] if "cover" in document else ()
+    yield from (block for part in document["parts"] for block in part["blocks"])

@@ -10,7 +10,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Iterator
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from django.utils.translation import gettext as _
@@ -51,6 +51,9 @@ class Chapter:
     blocks: list[dict[str, Any]]
     figures: dict[str, list[str]]
     gaps: list[list[str]]
+    ranks: dict[str, int] = field(default_factory=dict)
+    spares: list[dict[str, Any]] = field(default_factory=list)
+    proofs: list[dict[str, Any]] = field(default_factory=list)
 
 
 def list_chapters(draft: Draft) -> list[Chapter]:

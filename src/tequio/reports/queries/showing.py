@@ -13,6 +13,7 @@ from tequio.files import queries as files
 from tequio.files.models import File
 from tequio.paper.richtext import PictureLine, Run, escape_text, parse_picture
 from tequio.reports.queries.documents import Document, find_photos
+from tequio.reports.queries.linking import shape_links
 from tequio.reports.queries.shaping import find_own_pictures
 from tequio.web.richtext import Notes, render_line, render_runs, render_text
 
@@ -45,7 +46,7 @@ def _show_blocks(part: Mapping[str, Any], photos: Mapping[str, File]) -> list[di
     shown: list[dict[str, Any]] = []
     for block in part["blocks"]:
         if block["kind"] != "photo":
-            shown.append(block | _show_block(block, part["level"]))
+            shown.append(block | _show_block(shape_links(block), part["level"]))
             continue
         if not shown or shown[-1]["kind"] != "photos":
             shown.append({"kind": "photos", "photos": []})

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterable, Iterator, Sequence
 from datetime import date
 from html import escape
 from typing import Any
@@ -12,16 +12,18 @@ from django.conf import settings
 from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
+from tequio.evidence.vocab import EvidenceKind
 from tequio.gatherings.models import Gathering
 from tequio.kit.figures import write_percent
 from tequio.kit.month import Precision, last_day
 from tequio.kit.part import list_off
 from tequio.paper.writing import Picture
 from tequio.plans.models import Commitment, Milestone
-from tequio.reports.sections.telling import Figure, Scope
+from tequio.reports.sections.telling import Figure, Scope, Source
+from tequio.tracking.models import Evidence
 from tequio.tracking.queries import LeafRow
 from tequio.web.loom import GLYPHS, WIDEST, Row, Thread
-from tequio.web.templatetags.tequio import day, status_word
+from tequio.web.templatetags.tequio import day, period, status_word
 
 Span = tuple[date, date]
 
@@ -48,6 +50,27 @@ def uses_part(scope: Scope, code: str) -> bool:
 def write_address(path: str) -> str:
     """Make an address of this site whole; that of another site stays."""
     return settings.BASE_URL + path if path.startswith("/") else path
+
+
+def cite_page(thing: Any, title: object) -> Source:
+    """Send the page of a thing to the annex."""
+    return Source(write_address(thing.get_absolute_url()), str(title))
+
+
+def cite_evidence(piece: Evidence) -> str:
+    """Name a piece by a link, and below it say whose it is, of when, and which milestone it proves."""
+    said = " · ".join(filter(None, (piece.credit, period(piece.dated_on), piece.milestone.short)))
+    return join_lines(piece.title, piece.url or write_address(piece.get_absolute_url()), said)
+
+
+def is_photograph(piece: Evidence) -> bool:
+    """Tell whether a piece was handed in as a photograph: a scanned paper is a picture, and illustrates nothing."""
+    return bool(piece.file_id) and piece.kind == EvidenceKind.PHOTOGRAPH
+
+
+def say_figures(figures: Iterable[Figure]) -> str:
+    """Say some figures in a line."""
+    return " ".join(f"{one.label}: {one.value}." for one in figures)
 
 
 def join_lines(*lines: object) -> str:

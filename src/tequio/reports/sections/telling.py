@@ -2,6 +2,8 @@
 
 A section is a function from a `Scope` to what the site knows of it. It reads only what everybody may see, whoever
 asks, and never the clock: the same data give the same answer, in the same order.
+
+An address on a line of its own is never printed: the line above it becomes its link.
 """
 
 from __future__ import annotations
@@ -40,23 +42,48 @@ class Scope:
 class Figure:
     """A number that people's words may lean on; its `key` is its own in the chapter, and the same in every language.
 
-    Those that follow each other stand in one row. One that is not `is_shown` is only watched: a table has it already.
+    Those that follow each other stand in one row. One that is not `is_shown` is only watched: a table or a
+    sentence has it already. The three of the highest `rank` open the report; where none has one, the first shown.
     """
 
     key: str
     label: str
     value: str
     is_shown: bool = True
+    rank: int = 0
 
 
 @dataclass(frozen=True)
 class Shot:
-    """A public photograph, by the public id of its `files.File`. It leaves every report when it is hidden."""
+    """A public photograph, by the public id of its `files.File`. It leaves every report when it is hidden.
+
+    Of those that are `is_spare`, only a few are printed unless people place more (`queries/arranging.py`).
+    """
 
     file: str
     alt: str
     caption: str
     credit: str
+    is_spare: bool = False
+
+
+@dataclass(frozen=True)
+class Proof:
+    """The detail behind a sentence. It stands in the annex, and the paragraph before it says under which number.
+
+    Those of one title are one: their lists and their tables are joined.
+    """
+
+    title: str
+    blocks: tuple[Printed, ...]
+
+
+@dataclass(frozen=True)
+class Source:
+    """A page where all of it is read. The annex lists it by its title; without one, by that of its chapter."""
+
+    url: str
+    title: str = ""
 
 
 @dataclass(frozen=True)
@@ -75,5 +102,6 @@ class Subchapter:
     heading: str
 
 
-Told = Heading | Paragraph | Items | Table | Picture | Figure | Shot | Gap | Subchapter
+Printed = Heading | Paragraph | Items | Table | Picture
+Told = Printed | Figure | Shot | Proof | Source | Gap | Subchapter
 Section = Callable[[Scope], Iterable[Told]]

@@ -171,7 +171,9 @@ def test_a_closed_period_is_told_as_its_snapshot_froze_it(world: SimpleNamespace
     frozen = period.snapshot.body
     assert [_describe_commitment(one.tracks) for one in recalled] == frozen["commitments"]
     assert [_describe_milestone(row, []) for one in recalled for row in one.rows] == frozen["milestones"]
-    assert "stood on 20/07/2023, when the period “Primer semestre” was closed" in printed("plan_summary", world.of_plan)
+    assert "stood on 20 July 2023, when the period “Primer semestre” was closed" in printed(
+        "plan_summary", world.of_plan
+    )
     assert rows_of("plan_summary", world.of_plan)[world.institutions.culture.name] == ("No report",)
     assert list(figures("plan_bands", world.of_plan).values()) == ["10% (2, 0, 0, 0, 0)", "11% (2, 0, 0, 0, 0)"]
     parts = [one.key for one in tell("plan_commitments", world.of_plan) if isinstance(one, Subchapter)]
@@ -189,7 +191,7 @@ def test_an_axis_tells_its_answers_its_accepted_evidence_and_what_lacks(world: S
     assert "is awaiting review" in told
     assert "reservada" not in told + printed("axis_progress", world.of_axis)
     assert "has no evidence" in printed("axis_missing", world.of_axis)
-    assert "“Reglas de convivencia de la mesa” is past its date (28/02/2023), no report" in printed(
+    assert "“Reglas de convivencia de la mesa” is past its date (28 February 2023), no report" in printed(
         "axis_missing", world.of_axis
     )
     later = replace(world.of_axis, **SECOND)
@@ -304,7 +306,7 @@ def test_each_kind_is_published_and_printed_in_spanish(world: SimpleNamespace, a
     diagnostics.answer(area.recipients.all()[0], at)
     worlds.filled_format(world, at)
     expected = {
-        "axis": (world.lab, "envió este formato el 12/06/2023"),
+        "axis": (world.lab, "envió este formato el 12 de junio de 2023"),
         "study": (diagnostics.publish(world, area.diagnosis, at), "Capacitar cada año."),
         "oversight": (None, "Ninguno de sus 2 compromisos cuenta como cumplido."),
         "self-assessment": (world.plan, "Las tres valoraciones"),

@@ -31,6 +31,7 @@ from tequio.reports.sections.closing import SECTIONS
 from tequio.reports.sections.closing.route import choose_phase
 from tequio.reports.sections.saying import draw_loom
 from tequio.reports.sections.telling import Figure, Gap, Scope, Shot, Subchapter, Told
+from tequio.reports.tests.worlds_busy import open_proofs
 from tequio.tracking.evaluations.actions import link_gathering
 from tequio.tracking.tests import worlds as tracking
 from tequio.training.reporting.exports import lay_report
@@ -65,7 +66,7 @@ def tell(scope: Scope, *names: str, language: str = "es") -> list[Told]:
 
 
 def keep(kind: type, told: Iterable[Told]) -> list[Any]:
-    return [one for one in told if isinstance(one, kind)]
+    return [one for one in open_proofs(told) if isinstance(one, kind)]
 
 
 def read_figures(told: Iterable[Told]) -> dict[str, str]:

@@ -37,7 +37,8 @@ def find_own(finder: Any, world: SimpleNamespace, part: Any) -> Any:
 
 def test_its_outcome_its_phases_and_its_deliverables(world: SimpleNamespace) -> None:
     outcome = tell("final_outcome", world.of_lab)
-    assert (figures(outcome), rows(outcome)[1][1:]) == ("7 1 14% 29% 1 4", ("Limited", "Falta mucho."))
+    assert figures(outcome) == "7 1 14% 29% 1 4"
+    assert "that it made little progress. Falta mucho." in printed(outcome)
     assert all(
         one in printed(tell("final_presentation", world.of_lab))
         for one in (world.lab.text, world.lab.lede, "Cultura, Unidad de Datos (")
@@ -46,10 +47,11 @@ def test_its_outcome_its_phases_and_its_deliverables(world: SimpleNamespace) -> 
         world.lab.phases.create(title=title, depth=depth, start=date(2023, first, 1), end=date(2023, last, 1))
     told, roadmap = tell("final_phases", world.of_lab), tell("final_route", world.of_lab)
     assert (figures(roadmap), len(rows(roadmap))) == ("2 18", 3)
+    assert rows(roadmap)[1][0] == "1.1. Dentro"
+    assert "Minuta de la mesa" in printed([told[-1]]), "the evidence of all phases is one annex"
     assert (figures(told), len(gaps(told))) == ("1/2 0/3 0/2", 6 + 1)
     for words, phase in (
-        ("Minuta de la mesa", "Inicio"),
-        ("Dentro", "Inicio"),
+        ("Reglas de convivencia de la mesa', '", "Inicio"),
         ("Original date", "Inicio"),
         ("Se revisó", "Datos"),
     ):
@@ -57,7 +59,7 @@ def test_its_outcome_its_phases_and_its_deliverables(world: SimpleNamespace) -> 
     assert [route.choose_phase((one, one), [(FIRST, LAST)]) for one in (LAST, LAST + DAY)] == [0, None]
     world.lab.deliverables.create(title="Reglamento", milestone=world.done, url="https://example.org/a")
     delivered = tell("final_deliverables", world.of_lab)
-    assert (rows(delivered), gaps(delivered)) == ([(world.done.title, "Reglamento", "https://example.org/a")], [])
+    assert (rows(delivered), gaps(delivered)) == ([(world.done.title, "Reglamento\nhttps://example.org/a")], [])
     world.lab.state = "withdrawn"
     assert printed(tell("final_presentation", world.of_lab) + tell("axis_facts", world.of_lab)) == "[]"
 

@@ -175,7 +175,7 @@ def test_a_closed_period_gives_its_bands_and_who_said_nothing(world: SimpleNames
         [],
         False,
     )
-    assert all(one in printed(summary) for one in ("stood on 20/07/2023", "Se avisó.", "Cultura', 'No report'"))
+    assert all(one in printed(summary) for one in ("stood on 20 July 2023", "Se avisó.", "Cultura', 'No report'"))
     assert look_back(around(world.of_plan)[1], []).closed is None
     body = {
         "name": "",

@@ -27,7 +27,7 @@ from tequio.people.tests.rows import DAY
 from tequio.plans import actions as plans
 from tequio.plans.tests import worlds as planned
 from tequio.reports.sections import SECTIONS
-from tequio.reports.sections.telling import Figure, Gap, Scope
+from tequio.reports.sections.telling import Figure, Gap, Proof, Scope
 from tequio.tracking.actions import assess_commitment
 from tequio.tracking.evaluations.actions import link_gathering
 from tequio.tracking.tests import worlds as steps
@@ -113,8 +113,13 @@ def figures(told: Any) -> Any:
     return " ".join(one.value.replace("\xa0", "") for one in told if isinstance(one, Figure))
 
 
+def open_proofs(told: Any) -> Any:
+    """Return what is told, with what goes to the annex in its place."""
+    return [block for one in told for block in (one.blocks if isinstance(one, Proof) else (one,))]
+
+
 def rows(told: Any) -> Any:
-    return [row for one in told if isinstance(one, Table) for row in one.rows]
+    return [row for one in open_proofs(told) if isinstance(one, Table) for row in one.rows]
 
 
 def gaps(told: Any) -> Any:

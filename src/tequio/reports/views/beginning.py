@@ -56,7 +56,8 @@ def begin_report(request: Request, kind: str) -> HttpResponse:
         raise Http404
     place, about = request.jurisdiction, request.GET.get("de", "")
     require(policies.can_choose_kind(request.actor, place, chosen))
-    form = forms.BeginForm(posted(request), kind=chosen, place=place, actor=request.actor, about=about)
+    days = [request.GET.get(name, "") for name in ("desde", "hasta")]
+    form = forms.BeginForm(posted(request), kind=chosen, place=place, actor=request.actor, about=about, days=days)
     nothing = _("There is nothing public here yet about which you could write this report.")
     return answer_form(
         request,
@@ -99,4 +100,19 @@ def arrange_chapters(request: Request, public_id: str) -> HttpResponse:
         back=back_to_draft(report),
         done=_("The draft was saved."),
         template="reports/chapters.html",
+    )
+
+
+@login_required
+def lay_out_report(request: Request, public_id: str) -> HttpResponse:
+    """Choose the first figures, the cover, and where each photograph stands."""
+    report = find_own_report(request, public_id)
+    return answer_form(
+        request,
+        forms.LayoutForm(posted(request), draft=report.draft),
+        partial(actions.lay_out_report, report=report),
+        title=_("Cover, photographs and figures"),
+        back=back_to_draft(report),
+        done=_("The draft was saved."),
+        template="reports/layout.html",
     )

@@ -31,6 +31,7 @@ from tequio.tracking.forms import (
 )
 from tequio.tracking.models import Period, Rules
 from tequio.tracking.progress import Figures
+from tequio.tracking.queries.aspects import aspects_of_period
 from tequio.tracking.verdict import format_late_steps
 from tequio.tracking.views.asked import plan_of
 from tequio.tracking.views.downloads import hand_over_records
@@ -241,6 +242,7 @@ def _show_closed_period(request: Request, period: Period, context: dict[str, Any
     late, unreported = (sum(one[name] for one in context["steps"]) for name in ("is_late", "is_late_unreported"))
     context["whole"] = Figures(*(Fraction(body[name]) for name in ("reported", "verified", "unknown")))
     context["lateness"] = format_late_steps(late, unreported)
+    context["aspects"] = aspects_of_period(period, request.actor)
     return page(request, "tracking/period_closed.html", body=body, missing=queries.link_gaps(body), **context)
 
 

@@ -15,6 +15,7 @@ from tequio.forum.standards.queries import Board, Lamp
 from tequio.kit.requirement import MOST_SHOWN, Showing
 from tequio.paper import typeset
 from tequio.paper.writing import Block, Heading, Items, Paper, Paragraph, table
+from tequio.people.queries import make_letterhead
 from tequio.reports.proofs.exports.gathering import RECORD, Item, Proven, name_folder, say_size
 from tequio.web.page import demo_notice
 from tequio.web.templatetags.tequio import day
@@ -168,6 +169,7 @@ def write_index_pdf(index: Index) -> bytes:
         header=index.title,
         footer=day(index.board.today),
         blocks=tuple(_lay_index(index)),
+        letterhead=make_letterhead(index.board.place, day=index.board.today),
         address=index.url,
     )
     return typeset.pdf(paper)

@@ -12,15 +12,23 @@ from typing import Any
 
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from tequio.kit.articles import fill_sentence
+from tequio.kit.days import keep_words
 from tequio.kit.share import whole_percent
 from tequio.paper.writing import Heading, Items, Paragraph, table
 from tequio.plans.models import Milestone
 from tequio.plans.queries import moves_of
 from tequio.reports.sections.accounts import steps
 from tequio.reports.sections.accounts.days import count_figure, look_back, read_days
-from tequio.reports.sections.saying import join_lines, name_commitment, name_milestone, write_address
+from tequio.reports.sections.prose import write_sentence
+from tequio.reports.sections.saying import (
+    join_lines,
+    name_commitment,
+    name_milestone,
+    write_address,
+)
 from tequio.reports.sections.telling import Figure, Gap, Scope, Subchapter, Told
 from tequio.tracking import queries as tracking
 from tequio.tracking.queries.lists import public
@@ -80,16 +88,19 @@ def tell_voices(scope: Scope) -> Iterator[Told]:
         return
     rows = [(name_commitment(one.commitment), *(_say_side(side) for side in one.sides)) for one in every]
     different = len(tracking.differing_tracks(every))
-    yield count_figure(
-        "different", _("Commitments on which the assessments differ"), different, is_shown=bool(different)
-    )
+    yield count_figure("different", _("Commitments on which the assessments differ"), different, is_shown=False)
+    if different:
+        said = ngettext(
+            "The assessments differ on one commitment.", "The assessments differ on %(n)s commitments.", different
+        )
+        yield Paragraph(write_sentence(said, n=different))
     yield table((_("Commitment"), *(side.name for side in every[0].sides)), rows, (3.4, 2.2, 2.2, 2.2))
     if all(one.is_alone for one in every):
         yield Paragraph(_("Neither society nor the independent review had assessed a commitment."))
     for one in every:
-        if said := tuple(filter(None, (_explain_side(scope, side) for side in one.sides))):
+        if reasons := tuple(filter(None, (_explain_side(scope, side) for side in one.sides))):
             yield Heading(name_commitment(one.commitment))
-            yield Items(said)
+            yield Items(reasons)
 
 
 def tell_moves(scope: Scope) -> Iterator[Told]:
@@ -98,7 +109,7 @@ def tell_moves(scope: Scope) -> Iterator[Told]:
     asked = Milestone.with_dropped.filter(public("commitment__"), commitment__plan=scope.plan)
     every = list(moves_of(asked).filter(at__lte=days.until).order_by("at", "pk"))
     moves = [one for one in every if one.at >= days.since]
-    yield count_figure("moves", _("Dates that were moved"), len(moves), is_shown=bool(moves))
+    yield count_figure("moves", _("Dates that were moved"), len(moves), is_shown=False)
     rows = (
         (
             join_lines(name_milestone(one.milestone), f"({name_commitment(one.milestone.commitment)})"),
@@ -118,10 +129,11 @@ def tell_moves(scope: Scope) -> Iterator[Told]:
 def tell_commitments(scope: Scope) -> Iterator[Told]:
     """Tell each commitment in a part of its own."""
     look = look_back(scope)
-    reasons = look.reasons
+    reasons, pieces = look.reasons, (piece for one in look.commitments for piece in one.evidence)
+    shots = steps.find_shots(pieces, read_days(scope).first)
     for one in look.commitments:
         yield Subchapter(one.commitment.public_id, name_commitment(one.commitment))
-        yield from steps.tell_commitment(one, reasons)
+        yield from (*steps.tell_commitment(one, reasons), *shots.get(one.commitment.pk, ()))
 
 
 def tell_next(scope: Scope) -> Iterator[Told]:
@@ -167,7 +179,7 @@ def _explain_side(scope: Scope, side: tracking.Side) -> str:
     on = day(said.source_on or scope.place.day_of(said.at))
     answer = ""
     if reply:
-        answer = fill_sentence(
+        answer = keep_words(fill_sentence)(
             _("Reply of %(who)s (%(day)s): %(text)s"),
             {
                 "who": reply.office.institution.name,
@@ -175,4 +187,5 @@ def _explain_side(scope: Scope, side: tracking.Side) -> str:
                 "text": reply.text,
             },
         )
-    return join_lines(f"{side.title} ({on}): {said.explanation}", said.source_url, answer)
+    source = join_lines(_("Source"), said.source_url) if said.source_url else ""
+    return join_lines(f"{side.title} ({on}): {said.explanation}", source, answer)

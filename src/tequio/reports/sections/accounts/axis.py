@@ -6,13 +6,23 @@ from collections.abc import Iterator
 
 from django.utils.translation import gettext as _
 
-from tequio.kit.articles import fill_sentence
 from tequio.paper.writing import Heading, Items, Paragraph, table
 from tequio.people.queries import Visitor
 from tequio.reports.sections.accounts import steps
 from tequio.reports.sections.accounts.days import look_back, read_days
-from tequio.reports.sections.saying import join_lines, name_commitment, uses_part, write_address
-from tequio.reports.sections.telling import Figure, Gap, Scope, Told
+from tequio.reports.sections.prose import (
+    lay_prose,
+    say_responsible,
+    write_sentence,
+)
+from tequio.reports.sections.saying import (
+    cite_page,
+    join_lines,
+    name_commitment,
+    uses_part,
+    write_address,
+)
+from tequio.reports.sections.telling import Figure, Gap, Proof, Scope, Told
 from tequio.tracking import queries as tracking
 from tequio.tracking.formats import queries as formats
 from tequio.tracking.formats.models import FilledFormat, FormatEvidence
@@ -27,14 +37,13 @@ def tell_facts(scope: Scope) -> Iterator[Told]:
     if axis is None or not tracking.is_public(axis):
         return
     verdict = tracking.verdicts_of([axis], at=read_days(scope).until)[axis.pk]
-    said = (
-        (_("Axis"), name_commitment(axis)),
-        (_("Action plan"), axis.plan.name),
-        (_("Responsible"), "; ".join(str(one.text) for one in verdict.answerers)),
-        (_("Verifiable goal"), join_lines(axis.goal, *(f"{one.label} {one.text}".strip() for one in axis.goals.all()))),
-        (_("Its page"), write_address(axis.get_absolute_url())),
+    yield from lay_prose(
+        _("The axis “%(title)s” is part of “%(plan)s”.") % {"title": name_commitment(axis), "plan": axis.plan.name},
+        say_responsible(one.text for one in verdict.answerers),
     )
-    yield table((_("What"), _("Information")), (one for one in said if one[1]), (1, 3.5))
+    if goals := tuple(filter(None, (axis.goal, *(f"{one.label} {one.text}".strip() for one in axis.goals.all())))):
+        yield from (Paragraph(_("This is what it sets out to achieve:")), Items(goals))
+    yield cite_page(axis, axis.title)
 
 
 def tell_formats(scope: Scope) -> Iterator[Told]:
@@ -54,8 +63,8 @@ def tell_formats(scope: Scope) -> Iterator[Told]:
         yield Heading(one.label)
         said = _("%(who)s sent this format on %(sent)s; it was due on %(due)s.")
         sent = scope.place.day_of(one.response.submitted_at)
-        yield Paragraph(fill_sentence(said, {"who": one.institution.name, "sent": day(sent), "due": day(one.due_on)}))
-        yield Paragraph(_say_origin(one), "note")
+        yield Paragraph(write_sentence(said, who=one.institution.name, sent=sent, due=one.due_on))
+        yield Proof(_("The formats as they were sent"), (Paragraph(_say_origin(one)),))
         for row in formats.indicator_rows(one, Visitor()):
             if row.is_asked:
                 yield from _tell_indicator(one, row)
@@ -67,6 +76,7 @@ def tell_progress(scope: Scope) -> Iterator[Told]:
     for one in look.commitments:
         yield look.note
         yield from steps.tell_commitment(one, look.reasons)
+        yield from steps.find_shots(one.evidence, read_days(scope).first).get(one.commitment.pk, ())
 
 
 def tell_missing(scope: Scope) -> Iterator[Told]:
@@ -83,7 +93,7 @@ def tell_missing(scope: Scope) -> Iterator[Told]:
     said = _("The milestone “%(title)s” was due on %(day)s, and was not finished.")
     unreported = _("The milestone “%(title)s” is past its date (%(day)s), no report.")
     lacking += [
-        (unreported if row.is_late_unreported else said) % {"title": row.milestone.short, "day": day(row.ends_on)}
+        write_sentence(unreported if row.is_late_unreported else said, title=row.milestone.short, day=row.ends_on)
         for row in look.rows
         if row.is_late
     ]
@@ -111,16 +121,17 @@ def _sort_formats(scope: Scope) -> tuple[list[FilledFormat], list[FilledFormat]]
 
 def _say_unsent(one: FilledFormat) -> str:
     said = _("%(who)s has not sent the format “%(label)s”; its last day: %(day)s.")
-    return fill_sentence(said, {"who": one.institution.name, "label": one.label, "day": day(one.due_on)})
+    return write_sentence(said, who=one.institution.name, label=one.label, day=one.due_on)
 
 
 def _say_origin(one: FilledFormat) -> str:
     approved = one.format.approved_in
     return join_lines(
+        one.label,
+        write_address(one.get_absolute_url()),
         _("The format was approved in: %(session)s.") % {"session": approved.rstrip(".")} if approved else "",
         _("The answers are as they were sent; their evidence is that of the day of the data."),
         " ".join((_("Fingerprint of the answers (SHA-256):"), one.response.sha256)),
-        write_address(one.get_absolute_url()),
     )
 
 

@@ -13,12 +13,12 @@ from django.utils.translation import gettext as _
 from tequio.kit.when import EARLIEST
 from tequio.paper.writing import Paragraph
 from tequio.plans.models import Commitment
+from tequio.reports.sections.prose import write_sentence
 from tequio.reports.sections.telling import Figure, Scope
 from tequio.tracking import queries as tracking
 from tequio.tracking.models import Period
 from tequio.tracking.queries.lists import public
 from tequio.tracking.queries.past import Past, recall_commitments
-from tequio.web.templatetags.tequio import day
 
 
 @dataclass(frozen=True)
@@ -63,7 +63,7 @@ class Look:
         else:
             said = _("The period is not over: this is how things stand on the day of the data.")
         on = self.scope.place.day_of(self.at) if self.closed else self.scope.last
-        said %= {"day": day(on), "period": self.closed}
+        said = write_sentence(said, day=on, period=self.closed)
         return Paragraph(
             " ".join((said, _("Titles, weights and who is responsible are as of the date of the data."))), "note"
         )
@@ -98,6 +98,6 @@ def look_back(scope: Scope, keys: Iterable[int] | None = None) -> Look:
     return Look(scope, at, closed, recall_commitments(ordered, at=at, closed=closed))
 
 
-def count_figure(key: str, label: Any, count: int, *, is_shown: bool = True) -> Figure:
+def count_figure(key: str, label: Any, count: int, *, is_shown: bool = True, rank: int = 0) -> Figure:
     """Return a count as a figure."""
-    return Figure(key, str(label), f"{count:,}", is_shown)
+    return Figure(key, str(label), f"{count:,}", is_shown, rank)

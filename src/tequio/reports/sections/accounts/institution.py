@@ -25,7 +25,14 @@ from tequio.people.models import Institution
 from tequio.people.queries import institution_and_merged
 from tequio.reports.sections.accounts import meetings, steps
 from tequio.reports.sections.accounts.days import Look, count_figure, look_back, read_days
-from tequio.reports.sections.saying import draw_loom, join_lines, name_commitment, uses_part, write_address
+from tequio.reports.sections.saying import (
+    cite_page,
+    draw_loom,
+    join_lines,
+    name_commitment,
+    uses_part,
+    write_address,
+)
 from tequio.reports.sections.telling import Scope, Told
 from tequio.tracking.queries import LeafRow
 from tequio.tracking.queries.questions import questions_to
@@ -63,7 +70,7 @@ def tell_word(scope: Scope) -> Iterator[Told]:
     ]
     if rows:
         yield table((_("Commitment"), _("Action plan"), _("Its part"), _("Its milestones")), rows, (3.4, 3, 1.4, 2.4))
-    yield Paragraph(write_address(body.get_absolute_url()), "note")
+    yield cite_page(body, body.name)
 
 
 def tell_kept(scope: Scope) -> Iterator[Told]:
@@ -83,8 +90,8 @@ def tell_kept(scope: Scope) -> Iterator[Told]:
     elif word.steps:
         yield Paragraph(_("None of its milestones was verified in this period."))
     if pieces:
-        yield Heading(_("Accepted evidence"))
-        yield steps.list_evidence(pieces)
+        yield from steps.prove_evidence(pieces)
+        yield from (shot for own in steps.find_shots(pieces, days.first).values() for shot in own)
 
 
 def tell_open(scope: Scope) -> Iterator[Told]:

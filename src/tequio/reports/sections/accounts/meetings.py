@@ -23,8 +23,13 @@ from tequio.kit.part import keep_used
 from tequio.paper.writing import Heading, Items, Paragraph, Table, table
 from tequio.people.queries import Visitor
 from tequio.reports.sections.accounts.days import count_figure, read_days
-from tequio.reports.sections.saying import days_of, join_lines, uses_part, write_address
-from tequio.reports.sections.telling import Figure, Gap, Scope, Told
+from tequio.reports.sections.saying import (
+    days_of,
+    join_lines,
+    uses_part,
+    write_address,
+)
+from tequio.reports.sections.telling import Figure, Gap, Proof, Scope, Told
 from tequio.web.templatetags.tequio import day, period
 
 
@@ -52,9 +57,10 @@ def tell_sessions(scope: Scope) -> Iterator[Told]:
         yield Paragraph(_("No session was called for this period."))
         return
     rows = (
-        (day(one.on), one.title, one.get_state_display(), write_address(one.get_absolute_url())) for one in sessions
+        (day(one.on), join_lines(one.title, write_address(one.get_absolute_url())), one.get_state_display())
+        for one in sessions
     )
-    yield table((_("Day"), _("Session"), _("Status"), _("Its page")), rows, (1.4, 4, 1.6, 3.6))
+    yield table((_("Day"), _("Session"), _("Status")), rows, (1.4, 6, 1.6))
     if agreements:
         yield Heading(_("Agreements of sessions"))
         yield lay_agreements(scope, agreements)
@@ -74,11 +80,18 @@ def tell_requirements(scope: Scope) -> Iterator[Told]:
         (
             f"{one.requirement.code} {one.requirement.title}",
             str(LIGHTS[one.light][0]),
-            join_lines(one.says, *one.notes, *(write_address(each.url) for each in keep_used(one.evidence)[:1])),
+            join_lines(one.says, *one.notes),
         )
         for one in found
     )
     yield table((_("Minimum requirement"), _("Status"), _("Why")), rows, (3, 1.6, 5.4))
+    proofs = tuple(
+        join_lines(f"{one.requirement.code} {one.requirement.title}", write_address(each.url))
+        for one in found
+        for each in keep_used(one.evidence)[:1]
+    )
+    if proofs:
+        yield Proof(_("What proves each minimum requirement"), (Items(proofs),))
 
 
 def tell_lessons(scope: Scope) -> Iterator[Told]:

@@ -3,16 +3,23 @@
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import replace
 from datetime import date
 from itertools import groupby
 
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
+from tequio.files import queries as files
+from tequio.files.models import File
 from tequio.paper.writing import Heading, Items, Paragraph, Table, table
 from tequio.plans.models import Commitment
 from tequio.reports.sections.accounts.days import count_figure
+from tequio.reports.sections.prose import read_sentence, write_sentence
 from tequio.reports.sections.saying import (
+    cite_evidence,
     draw_loom,
+    is_photograph,
     join_lines,
     name_commitment,
     name_milestone,
@@ -21,13 +28,15 @@ from tequio.reports.sections.saying import (
     weigh_progress,
     write_address,
 )
-from tequio.reports.sections.telling import Figure, Gap, Told
+from tequio.reports.sections.telling import Figure, Gap, Proof, Shot, Told
 from tequio.tracking import queries as tracking
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries import LeafRow
 from tequio.tracking.queries.past import Past, add_answerers, measure_together
 from tequio.web.loom import Row
 from tequio.web.templatetags.tequio import day
+
+_MOST_SHOTS = 6  # of a commitment, for people to choose from
 
 
 def count_progress(recalled: Sequence[Past], key: str = "", *, is_shown: bool = True) -> list[Figure]:
@@ -43,14 +52,18 @@ def count_progress(recalled: Sequence[Past], key: str = "", *, is_shown: bool = 
     ]
 
 
+def rank_progress(figures: Sequence[Figure]) -> list[Figure]:
+    """Let what `count_progress` returns open a report: what is verified and what is overdue before what is claimed."""
+    return [replace(one, rank=rank) for one, rank in zip(figures, (2, 1, 2, 0), strict=True)]
+
+
 def tell_score(recalled: Sequence[Past], key: str = "") -> Iterator[Told]:
     """Tell how the commitments of a plan stood, together and one by one."""
     score = tracking.score_verdicts([one.verdict for one in recalled])
     yield Paragraph(score.sentence, "lede")
-    yield Figure(
-        f"{key}kept", _("Commitments completed"), _("%(some)s of %(all)s") % {"some": score.kept, "all": score.count}
-    )
-    yield from count_progress(recalled, key)
+    kept = _("%(some)s of %(all)s") % {"some": score.kept, "all": score.count}
+    yield Figure(f"{key}kept", _("Commitments completed"), kept, rank=0 if key else 3)
+    yield from rank_progress(count_progress(recalled, key)) if not key else count_progress(recalled, key)
     rows = []
     for one in recalled:
         figures = count_progress([one], f"{one.commitment.public_id}-", is_shown=False)
@@ -70,7 +83,7 @@ def tell_score(recalled: Sequence[Past], key: str = "") -> Iterator[Told]:
 
 def tell_commitment(past: Past, reasons: Mapping[str, Sequence[str]]) -> Iterator[Told]:
     """Tell a commitment's verdict, its loom, its milestones with the `reasons` given of each, and its evidence."""
-    yield Paragraph(past.verdict.sentence)
+    yield Paragraph(read_sentence(past.verdict))
     yield from count_progress([past], f"{past.commitment.public_id}-")
     if not past.rows:
         return
@@ -81,21 +94,33 @@ def tell_commitment(past: Past, reasons: Mapping[str, Sequence[str]]) -> Iterato
     )
     yield table((_("Milestone"), _("Ends on"), _("Status"), _("What its institution says")), rows, (3.8, 1.6, 2.4, 2.8))
     if past.evidence:
-        yield Heading(_("Accepted evidence"))
-        yield list_evidence(past.evidence)
+        yield from prove_evidence(past.evidence, name_commitment(past.commitment))
     yield from find_gaps(past.rows)
 
 
 def list_evidence(pieces: Iterable[Evidence]) -> Items:
     """List accepted pieces, each with the milestone that it proves and where it is read."""
-    return Items(
-        tuple(
-            join_lines(
-                f"{one.title} ({one.credit}) · {one.milestone.short}", one.url or write_address(one.get_absolute_url())
-            )
-            for one in pieces
-        )
-    )
+    return Items(tuple(map(cite_evidence, pieces)))
+
+
+def prove_evidence(pieces: Sequence[Evidence], heading: str = "") -> Iterator[Told]:
+    """Say how many pieces were accepted, and list them in the annex."""
+    said = ngettext("One item of evidence was accepted.", "%(n)s items of evidence were accepted.", len(pieces))
+    yield Paragraph(write_sentence(said, n=len(pieces)))
+    yield Proof(_("Accepted evidence"), (*[Heading(heading)] * bool(heading), list_evidence(pieces)))
+
+
+def find_shots(pieces: Iterable[Evidence], first: date) -> dict[int, list[Shot]]:
+    """Return the newest photographs of a period by the key of their commitment, in a fixed number of queries."""
+    found = [one for one in pieces if is_photograph(one) and (one.dated_on or one.submitted_on) >= first]
+    kept = File.objects.select_related("public_copy").in_bulk([one.file_id for one in found])
+    seen = files.visible([key for key, file in kept.items() if file.is_picture], files.Anybody()) if kept else ()
+    shots: dict[int, list[Shot]] = {}
+    for one in sorted(found, key=lambda one: -one.pk):
+        own = shots.setdefault(one.milestone.commitment_id, [])
+        if one.file_id in seen and len(own) < _MOST_SHOTS:
+            own.append(Shot(kept[one.file_id].public_id, one.title, one.title, one.credit, is_spare=True))
+    return shots
 
 
 def find_gaps(rows: Iterable[LeafRow]) -> Iterator[Gap]:

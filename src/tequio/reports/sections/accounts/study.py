@@ -14,26 +14,35 @@ from tequio.diagnostics.vocab import NoteKind
 from tequio.kit.canonical import hash_text
 from tequio.paper.writing import Heading, Items, Paragraph, table
 from tequio.reports.sections.accounts.days import count_figure
-from tequio.reports.sections.saying import join_lines, uses_part, write_address
+from tequio.reports.sections.prose import lay_prose, say_when, write_sentence
+from tequio.reports.sections.saying import (
+    cite_page,
+    join_lines,
+    uses_part,
+    write_address,
+)
 from tequio.reports.sections.telling import Figure, Gap, Scope, Told
-from tequio.web.templatetags.tequio import day, percent
+from tequio.web.templatetags.tequio import percent
 
 
 def tell_scope(scope: Scope) -> Iterator[Told]:
     """Say what was studied, where and when, and what to know before trusting it."""
     if study := _read_diagnosis(scope):
         yield Paragraph(study.scope, "lede")
-        said = (
-            (_("Period that is studied"), f"{day(study.starts_on)} – {day(study.ends_on)}"),
-            (_("Jurisdictions"), "; ".join(one.name for one in study.areas.all())),
+        areas = [one.name for one in study.areas.all()]
+        yield from lay_prose(
+            _("The study covers what happened %(when)s.") % {"when": say_when(study.starts_on, study.ends_on)},
+            areas and write_sentence(_("It takes in %(where)s."), where=areas),
+        )
+        cautions = (
             (_("Before you trust its figures"), study.caveat),
             (_("This diagnosis was corrected"), study.reason),
-            (_("Its page"), write_address(study.get_absolute_url())),
         )
-        yield table((_("What"), _("Information")), (one for one in said if one[1]), (1, 3))
+        yield from (Paragraph(f"{why}: {said}", "aside") for why, said in cautions if said)
+        yield cite_page(study, study.title)
     elif scope.diagnosis and scope.diagnosis.is_withdrawn:
         yield Paragraph(_("The diagnosis was withdrawn. Its page says why."))
-        yield Paragraph(write_address(scope.diagnosis.get_absolute_url()))
+        yield cite_page(scope.diagnosis, scope.diagnosis.title)
 
 
 def tell_method(scope: Scope) -> Iterator[Told]:
@@ -44,7 +53,7 @@ def tell_method(scope: Scope) -> Iterator[Told]:
         "The comptroller's office of each jurisdiction put the form “%(title)s” to its obliged institutions. The last "
         "day to answer was %(day)s. Each institution counts once, with its newest answer."
     )
-    yield Paragraph(said % {"title": study.questionnaire.title, "day": day(study.closes_on)})
+    yield Paragraph(write_sentence(said, title=study.questionnaire.title, day=study.closes_on))
     if study.is_published:
         if study.theory:
             yield Heading(_("Theoretical part"))
@@ -120,7 +129,7 @@ def _list_notes(study: Diagnosis, kind: str, heading: str) -> Iterator[Told]:
     if notes := [one for one in study.notes.all() if one.kind == kind]:
         if heading:
             yield Heading(heading)
-        yield Items(tuple(join_lines(one.title, one.text, one.url) for one in notes), is_numbered=True)
+        yield Items(tuple(join_lines(one.title, one.url, one.text) for one in notes), is_numbered=True)
 
 
 def _tell_table(counted: dict[str, Any], key: str) -> Iterator[Told]:

@@ -20,8 +20,16 @@ from tequio.gatherings.vocab import COUNTS, LessonKind, State
 from tequio.paper.writing import Heading, Items, Paragraph, table
 from tequio.plans.models import Commitment, Milestone
 from tequio.reports.sections.closing import lessons, meeting, steps
-from tequio.reports.sections.closing.wording import lay_pairs, noon_of, of_commitment, point_to, take_blocks
+from tequio.reports.sections.closing.wording import lay_pairs, noon_of, of_commitment, take_blocks
+from tequio.reports.sections.prose import (
+    lay_prose,
+    say_purpose,
+    say_responsible,
+    say_term,
+    write_sentence,
+)
 from tequio.reports.sections.saying import (
+    cite_page,
     days_of,
     join_lines,
     name_commitment,
@@ -43,23 +51,28 @@ def tell_milestone(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     leaf = _find_leaf(scope)
     row = tracking.leaf(leaf, at=noon_of(scope))
     yield Paragraph(name_milestone(leaf), "lede")
-    yield from lay_pairs(
-        (_("Commitment"), name_commitment(commitment)),
-        (_("What for"), leaf.purpose),
-        (_("When"), steps.say_dates(row).replace("\n", ". ")),
-        (_("Responsible"), "; ".join(str(one.text) for one in tracking.link_answerers(row.responsible, scope.place))),
-        (_("Means of verification"), "; ".join(one.text for one in leaf.means.all())),
+    dated = leaf if leaf.end or not leaf.key_action else leaf.key_action
+    answerers = [one.text for one in tracking.link_answerers(row.responsible, scope.place)]
+    yield from lay_prose(
+        _("It is a milestone of the commitment “%(title)s”.") % {"title": name_commitment(commitment)},
+        say_purpose(leaf.purpose),
+        say_term(dated.start, dated.end, dated.precision),
+        row.slippage and write_sentence(_("At first it was to end on %(day)s."), day=row.first_ends_on),
+        say_responsible(answerers),
     )
-    yield point_to(leaf.get_absolute_url())
+    if means := tuple(one.text for one in leaf.means.all()):
+        yield from (Paragraph(_("This is what is to prove it:")), Items(means))
+    yield cite_page(leaf, leaf.short)
 
 
 @of_commitment
 def tell_activities(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     """Say where people met in the period, and what was reported of the milestone."""
     found = _read_held(scope, commitment)
+    yield from steps.lay_shots(_read_evidence(scope))
     if found:
         yield Heading(_("Events of the commitment"))
-        yield Figure("gatherings", _("Activities with a report"), str(len(found)))
+        yield Figure("gatherings", _("Activities with a report"), str(len(found)), rank=3)
         yield meeting.lay_gatherings(found)
     says = _("“%(title)s” may belong to another milestone. To include it here, submit its link as evidence.")
     for one in _read_in_period(scope, commitment):
@@ -93,7 +106,7 @@ def tell_participants(scope: Scope, commitment: Commitment) -> Iterator[Told]:
         (label, *(str(counts[name]) for name in COUNTS), str(counts.total()))
         for label, counts in (*sectors.items(), (_("In all"), whole))
     ]
-    yield Figure("attendances", _("Attendances in all"), str(whole.total()))
+    yield Figure("attendances", _("Attendances in all"), str(whole.total()), rank=2)
     columns = (_("Sector"), _("Women"), _("Men"), _("Another identity"), _("Not said"), _("In all"))
     yield table(columns, rows, (2, 1, 1, 1, 1, 1))
     yield from _lay_minutes(found, "parties", _("Who met"))
@@ -113,15 +126,12 @@ def tell_results(scope: Scope, commitment: Commitment) -> Iterator[Told]:
 
 @of_commitment
 def tell_proof(scope: Scope, commitment: Commitment) -> Iterator[Told]:
-    """Show the accepted evidence that is of the period, by its own day or else by the day it was handed in."""
-    leaf = _find_leaf(scope)
-    found = steps.read_proof(Q(milestone=leaf))
-    found = [one for one in found if _is_within(scope, one.piece.dated_on or one.piece.submitted_on)]
-    if not found:
-        yield Gap(_("No accepted evidence is of this period."), write_address(leaf.get_absolute_url()))
+    """List in the annex the accepted evidence of the period."""
+    if not (found := _read_evidence(scope)):
+        yield Gap(_("No accepted evidence is of this period."), write_address(_find_leaf(scope).get_absolute_url()))
         return
-    yield Figure("pieces", _("Evidence"), str(len(found)), is_shown=False)
-    yield from (*steps.lay_papers(found), *steps.lay_shots(found))
+    yield Figure("pieces", _("Accepted items of evidence"), str(len(found)), is_shown=False, rank=1)
+    yield from steps.lay_papers(found)
 
 
 @of_commitment
@@ -140,6 +150,12 @@ def _find_leaf(scope: Scope) -> Milestone:
 
 def _is_within(scope: Scope, first: date, last: date | None = None) -> bool:
     return (scope.first or date.min) <= (last or first) and first <= (scope.last or date.max)
+
+
+def _read_evidence(scope: Scope) -> list[steps.Shown]:
+    """A piece is of the period by its own day, or else by the day it was handed in."""
+    found = steps.read_proof(Q(milestone=_find_leaf(scope)))
+    return [one for one in found if _is_within(scope, one.piece.dated_on or one.piece.submitted_on)]
 
 
 def _read_held(scope: Scope, commitment: Commitment) -> list[Gathering]:

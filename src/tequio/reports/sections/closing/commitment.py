@@ -3,19 +3,24 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from dataclasses import replace
 
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
 
-from tequio.paper.writing import Heading, Items, Paragraph, table
+from tequio.paper.writing import Heading, Paragraph, table
 from tequio.plans.models import Commitment, Party, Share
-from tequio.reports.sections.closing.wording import lay_pairs, noon_of, of_commitment, point_to, say_pair, say_span
+from tequio.reports.sections.closing.steps import prove_standing
+from tequio.reports.sections.closing.wording import noon_of, of_commitment, say_pair
+from tequio.reports.sections.prose import lay_prose, read_sentence, say_term, say_when, write_sentence
 from tequio.reports.sections.saying import (
+    cite_page,
     draw_loom,
     join_lines,
     name_commitment,
     name_milestone,
+    say_figures,
     uses_part,
     weigh_progress,
     write_address,
@@ -30,21 +35,22 @@ from tequio.tracking.links.queries import links_of, links_url
 def tell_presentation(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     """Say what was promised, in which plan, for when, and by whom."""
     plan = commitment.plan
-    if commitment.lede:
-        yield Paragraph(commitment.lede, "lede")
-    yield from lay_pairs(
-        (_("Commitment"), name_commitment(commitment)),
-        (_("Action plan"), f"{plan.name} ({say_span(plan.start, plan.end, plan.precision)})"),
-        (_("Who follows the plan"), plan.forum),
-        (_("Period"), say_span(commitment.start, commitment.end, commitment.precision)),
+    yield from lay_prose(
+        write_sentence(
+            _("The commitment “%(title)s” is part of “%(plan)s”, in force %(when)s."),
+            title=name_commitment(commitment),
+            plan=plan.name,
+            when=say_when(plan.start, plan.end, plan.precision),
+        ),
+        say_term(commitment.start, commitment.end, commitment.precision),
+        plan.forum and write_sentence(_("The plan is followed up by %(who)s."), who=plan.forum),
     )
-    promised = commitment.text or commitment.goal or commitment.summary
-    yield from (Paragraph(one.strip()) for one in promised.split("\n\n") if one.strip())
-    yield point_to(commitment.get_absolute_url())
-    parties = tracking.promise_of(commitment).parties
-    for heading, rows in parties:
-        yield from (Heading(heading), Items(tuple(dict.fromkeys(map(_name_party, rows)))))
-    if not parties:
+    yield from lay_prose(commitment.lede, commitment.text or commitment.goal or commitment.summary)
+    yield cite_page(commitment, commitment.title)
+    if parties := tracking.promise_of(commitment).parties:
+        rows = [(str(heading), join_lines(*dict.fromkeys(map(_name_party, own)))) for heading, own in parties]
+        yield table((_("Its part"), _("Who")), rows, (2, 5))
+    else:
         yield Gap(_("The commitment names no institution."), write_address(commitment.get_absolute_url()))
 
 
@@ -56,32 +62,34 @@ def _name_party(party: Party | Share) -> str:
 
 @of_commitment
 def tell_outcome(scope: Scope, commitment: Commitment) -> Iterator[Told]:
-    """Say whether it was kept, what was reported and what verified, and what each side makes of it."""
+    """Say whether it was kept, what was reported and what verified, and what each side makes of it.
+
+    What it achieved opens the report, but milestones that are past their date come before that.
+    """
     at = noon_of(scope)
     verdict = tracking.verdicts_of([commitment], at=at)[commitment.pk]
     (tracks,) = tracking.tracks_of([commitment], jurisdiction=scope.place)
-    yield Paragraph(verdict.sentence, "lede")
+    yield Paragraph(read_sentence(verdict))
     if not (rows := tracking.leaves_of(commitment, at=at)):
         yield Gap(_("The commitment has no milestones."), write_address(commitment.get_absolute_url()))
         return
-    yield Figure("milestones", _("Milestones"), str(len(rows)))
-    yield Figure("kept", _("Of them, verified"), str(verdict.kept))
-    yield from weigh_progress(tracks.progress)
-    yield Figure("late", _("Overdue"), str(verdict.late - verdict.unreported), is_shown=False)
-    yield Figure("unreported", _("Past their date, no report"), str(verdict.unreported), is_shown=False)
-    yield from draw_loom(tracking.loom(rows))
-    yield Heading(_("What each side says"))
-    said = [_describe_side(one) for one in tracks.speaking_sides]
-    yield table((_("Who"), _("How far it got"), _("Why")), said, (2, 1.6, 5))
+    counts = (
+        Figure("milestones", _("Milestones"), str(len(rows)), is_shown=False, rank=2),
+        Figure("kept", _("Verified milestones"), str(verdict.kept), is_shown=False, rank=2),
+        *(replace(one, rank=1) for one in weigh_progress(tracks.progress, is_shown=False)),
+    )
+    yield from (*counts, prove_standing(Paragraph(say_figures(counts)), *draw_loom(tracking.loom(rows))))
+    for key, label, count in (
+        ("late", _("Overdue milestones"), verdict.late - verdict.unreported),
+        ("unreported", _("Milestones past their date, no report"), verdict.unreported),
+    ):
+        yield Figure(key, label, str(count), is_shown=False, rank=9 if count else 0)
+    for side in tracks.speaking_sides:
+        reply = side.reply and say_pair(_("Reply"), side.reply.text)
+        yield from lay_prose(side.sentence, side.assessment and side.assessment.explanation, reply)
     for one in published_evaluations().filter(commitment=commitment).select_related("commitment__plan__jurisdiction"):
         if uses_part(scope, "evaluations"):
-            yield from (Heading(one.title), Paragraph(one.findings), point_to(one.get_absolute_url()))
-
-
-def _describe_side(side: tracking.Side) -> tuple[str, str, str]:
-    reply = say_pair(_("Reply"), side.reply.text) if side.reply else ""
-    why = side.assessment.explanation if side.assessment else ""
-    return side.title, str(side.completion.label) if side.completion else "", join_lines(why, reply)
+            yield from (Heading(one.title), Paragraph(one.findings), cite_page(one, one.title))
 
 
 @of_commitment
@@ -93,11 +101,11 @@ def tell_deliverables(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     rows = []
     for one in commitment.deliverables.select_related("milestone"):
         link = known[str(one), one.url]
-        where = join_lines(link.clickable_url, link.state.label if link.is_wrong else "")
-        rows.append((one.step or (name_milestone(one.milestone) if one.milestone else ""), one.title, where))
+        what = join_lines(one.title, link.clickable_url, link.state.label if link.is_wrong else "")
+        rows.append((one.step or (name_milestone(one.milestone) if one.milestone else ""), what))
     if rows:
         yield Figure("deliverables", _("Deliverables"), str(len(rows)), is_shown=False)
-        yield table((_("Milestone"), _("What it delivered"), _("Address")), rows, (4, 3, 4))
+        yield table((_("Milestone"), _("What it delivered")), rows, (7, 4))
     else:
         yield Gap(_("Nobody has said what its milestones delivered."), edit)
     for link in links:

@@ -5,18 +5,28 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
+from tequio.files import queries as files
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import headcount
-from tequio.gatherings.queries.laying import lay_lessons, lay_what, lay_when
-from tequio.gatherings.vocab import Kind, LessonKind, State
-from tequio.paper.writing import Paragraph, Table, table
+from tequio.gatherings.queries.laying import lay_lessons
+from tequio.gatherings.vocab import Kind, LessonKind, Presence, State
+from tequio.kit.month import Precision
+from tequio.paper.writing import Heading, Items, Paragraph, Table, table
 from tequio.people.queries import Visitor
 from tequio.plans.models import Commitment
-from tequio.reports.sections.closing.wording import Episode, lay_pairs, point_to, take_blocks
-from tequio.reports.sections.saying import days_of, join_lines, uses_part, write_address
-from tequio.reports.sections.telling import Figure, Gap, Scope, Told
+from tequio.reports.sections.closing.wording import Episode, take_blocks
+from tequio.reports.sections.prose import join_sentences, lay_prose, say_purpose, say_when, write_sentence
+from tequio.reports.sections.saying import (
+    cite_page,
+    days_of,
+    uses_part,
+    write_address,
+)
+from tequio.reports.sections.telling import Figure, Gap, Proof, Scope, Shot, Told
 from tequio.tracking.evaluations.queries import gatherings_about
+from tequio.training.cards.models import GalleryPicture
 from tequio.web.templatetags.tequio import period
 
 
@@ -37,13 +47,39 @@ def lay_gatherings(found: Sequence[Gathering]) -> Table:
 
 
 def lay_gathering(met: Gathering) -> Iterator[Told]:
-    """Say when and where a gathering was and, once it is reported, how many came and what happened."""
-    for one in take_blocks(lay_when(met)):
-        yield Paragraph(one.text) if isinstance(one, Paragraph) else one
-    if met.is_reported:
-        if people := headcount(met).total:
-            yield Figure(f"{met.public_id}-people", _("People who came"), str(people))
-        yield from take_blocks(lay_what(met), deeper=1)
+    """Say what a gathering was for, when and where and, once it is reported, how many came and what happened."""
+    people = headcount(met).total if met.is_reported else 0
+    if people:
+        yield Figure(f"{met.public_id}-people", _("People who came"), str(people), is_shown=False)
+    came = write_sentence(ngettext("One person came.", "%(n)s people came.", people), n=people)
+    yield from lay_prose(_say_occasion(met), people and came, say_purpose(met.purpose), met.is_reported and met.summary)
+    if not met.is_reported:
+        return
+    if moments := tuple(join_sentences(one.title, one.text) for one in met.moments.all()):
+        yield Items(moments, is_numbered=True)
+    if practices := met.minute.get("practices"):
+        yield from (Heading(_("Practices that were shared"), 2), Items(tuple(practices)))
+    yield from _lay_decisions(met)
+
+
+def _say_occasion(met: Gathering) -> str:
+    presence = met.how_to_attend
+    where = write_sentence(_("at %(venue)s"), venue=met.venue) if met.venue else ""
+    region = met.region if met.region not in met.venue else ""
+    said = (
+        say_when(met.on, precision=met.precision) + (f" ({met.hours})" if met.hours else ""),
+        str(presence.label).lower() if presence and not (presence == Presence.IN_PERSON and where) else "",
+        where,
+        region,
+    )
+    held = _("It took place %(when)s.") if met.is_reported else _("It was announced to take place %(when)s.")
+    called = met.convener and write_sentence(_("It was called by %(who)s."), who=met.convener.name)
+    return join_sentences(held % {"when": ", ".join(filter(None, said))}, called)
+
+
+def _lay_decisions(met: Gathering) -> Iterator[Told]:
+    if decided := tuple(met.minute.get("decisions", ())):
+        yield from (Paragraph(_("This is what was decided:")), Items(decided, is_numbered=len(decided) > 1))
 
 
 def miss_reports(scope: Scope, found: Sequence[Gathering]) -> Iterator[Gap]:
@@ -58,33 +94,47 @@ def find_sessions(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
     """Yield its accountability sessions, with their moments and what was taken away but for recommendations."""
     for met in read_gatherings(scope, commitment, Kind.ACCOUNTABILITY):
         lessons = lay_lessons(met.lessons.exclude(kind=LessonKind.RECOMMENDATION).select_related("owner"))
-        told = (*lay_gathering(met), *take_blocks(lessons, deeper=1), point_to(met.get_absolute_url()))
+        told = (*lay_gathering(met), *take_blocks(lessons, deeper=1), cite_page(met, met.title))
         yield Episode(f"gathering-{met.public_id}", met.title, days_of(met), told)
 
 
 def find_meetings(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
     """Yield its other gatherings with what they decided."""
-    kinds = set(Kind.values) - {Kind.ACCOUNTABILITY, Kind.WORKSHOP}
-    found = read_gatherings(scope, commitment, *kinds)
-    for met in found:
-        decided = met.minute.get("decisions", ())
-        told = (
-            Paragraph(join_lines(" · ".join(filter(None, (period(met.on, met.precision), met.venue))), met.summary)),
-            *lay_pairs((_("What was decided"), " ".join(decided))),
-            point_to(met.get_absolute_url()),
-        )
+    for met in read_gatherings(scope, commitment, *set(Kind.values) - {Kind.ACCOUNTABILITY, Kind.WORKSHOP}):
+        told = (*lay_prose(_say_occasion(met), met.summary), *_lay_decisions(met), cite_page(met, met.title))
         yield Episode(f"gathering-{met.public_id}", met.title, days_of(met), told)
 
 
 def find_workshops(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
-    """Yield its workshops as one episode: how many, for how many people, and each of them."""
+    """Yield its workshops as one episode: how many, for how many people, and in the annex each of them."""
     if not (found := read_gatherings(scope, commitment, Kind.WORKSHOP)):
         return
+    title, count, span = _("Workshops and trainings"), len(found), (found[0].on, days_of(found[-1])[1])
+    came, closed = sum(headcount(one).total for one in found), sum(one.is_for_servants for one in found)
     told: list[Told] = [
-        Figure("workshops", _("Workshops and trainings"), str(len(found))),
-        Figure("attendances", _("Attendances in all"), str(sum(headcount(one).total for one in found))),
+        Figure("workshops", title, str(count), is_shown=False, rank=6 if count > 1 else 0),
+        Figure("attendances", _("Attendances in all"), str(came), is_shown=False, rank=3 if came else 0),
     ]
-    if closed := sum(one.is_for_servants for one in found):
-        told.append(Figure("for-servants", _("Only for public servants"), str(closed)))
-    told.append(lay_gatherings(found))
-    yield Episode("workshops", _("Workshops and trainings"), (found[0].on, days_of(found[-1])[1]), tuple(told))
+    if closed:
+        told.append(Figure("for-servants", _("Only for public servants"), str(closed), is_shown=False))
+    when = say_when(*span, Precision.YEAR if any(one.precision == Precision.YEAR for one in found) else Precision.MONTH)
+    held = ngettext("There was one workshop %(when)s.", "There were %(n)s workshops and trainings %(when)s.", count)
+    counted = ngettext("One attendance was counted.", "%(n)s attendances were counted.", came)
+    told += lay_prose(
+        write_sentence(held, n=count, when=when),
+        came and write_sentence(counted, n=came),
+        closed and _say_closed(closed, count),
+    )
+    yield Episode("workshops", title, span, (*told, Proof(title, (lay_gatherings(found),)), *_offer_galleries(found)))
+
+
+def _offer_galleries(found: Sequence[Gathering]) -> Iterator[Shot]:
+    pictures = list(GalleryPicture.objects.filter(workshop__gathering__in=found).select_related("file"))
+    seen = files.visible([one.file_id for one in pictures], Visitor()) if pictures else ()
+    return (Shot(one.file.public_id, one.alt, one.alt, one.credit, True) for one in pictures if one.file_id in seen)
+
+
+def _say_closed(closed: int, count: int) -> str:
+    if closed == count:
+        return _("Only public servants could attend.")
+    return ngettext("One was only for public servants.", "%(n)s were only for public servants.", closed) % {"n": closed}

@@ -7,17 +7,22 @@ its own. A commitment without phases is told by its horizons or key actions, and
 from __future__ import annotations
 
 from collections import defaultdict
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
-from tequio.paper.writing import Heading, Items, Paragraph, table
+from tequio.paper.writing import Heading, Paragraph, table
 from tequio.plans.models import Commitment, Phase
 from tequio.reports.sections.closing import making, meeting, spreading, steps
-from tequio.reports.sections.closing.wording import Episode, lay_pairs, noon_of, of_commitment, say_span
-from tequio.reports.sections.saying import Span, join_lines, write_address
+from tequio.reports.sections.closing.wording import Episode, noon_of, of_commitment, say_span
+from tequio.reports.sections.prose import lay_prose, say_when
+from tequio.reports.sections.saying import (
+    Span,
+    write_address,
+)
 from tequio.reports.sections.telling import Figure, Gap, Scope, Subchapter, Told
 from tequio.tracking.crossings.queries.roadmap import PhaseNode, phase_span, phases_of
 from tequio.tracking.queries import LeafRow, by_heading, leaves_of
@@ -44,10 +49,14 @@ _ROOMS = (
 @of_commitment
 def tell_route(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     """Say in which phases it was planned, and how long it took."""
-    if phases := phases_of(commitment):
-        yield Figure("phases", _("Phases"), str(len(phases)))
-    if commitment.months:
-        yield Figure("months", _("Months that it lasts"), str(commitment.months))
+    phases, months = phases_of(commitment), commitment.months or 0
+    if phases:
+        yield Figure("phases", _("Phases"), str(len(phases)), is_shown=False)
+    if months:
+        yield Figure("months", _("Months that it lasts"), str(months), is_shown=False, rank=1)
+    lasting = ngettext("The commitment lasts one month.", "The commitment lasts %(n)s months.", months)
+    cut = ngettext("Its roadmap has one phase.", "Its roadmap has %(n)s phases.", len(phases))
+    yield from lay_prose(months and lasting % {"n": months}, phases and cut % {"n": len(phases)})
     if not phases:
         edit = reverse("plans:edit_roadmap", args=[scope.place.slug, commitment.public_id])
         yield Gap(
@@ -55,13 +64,13 @@ def tell_route(scope: Scope, commitment: Commitment) -> Iterator[Told]:
         )
         return
     rows = [(f"{one.number}. {one.phase}", _say_days(one.phase), one.phase.objective) for one in _flatten(phases)]
-    yield table((_("Phase"), _("When"), _("Objective")), rows, (3, 3, 5))
+    yield table((_("Phase"), _("When"), _("Objective")), rows, (3, 3.2, 5))
     yield Paragraph(_("Below, each milestone and activity stands in the phase that best fits its dates."), "note")
 
 
 @of_commitment
 def tell_phases(scope: Scope, commitment: Commitment) -> Iterator[Told]:
-    """Tell each phase with its milestones, what happened in it and its evidence; then what fell in none."""
+    """Tell each phase with its photographs and what happened in it; then what fell in none."""
     phases, proof = phases_of(commitment), steps.read_proof(Q(milestone__commitment=commitment))
     spans = [phase_span(one.phase) for one in phases]
     rows: dict[int | None, list[LeafRow]] = defaultdict(list)
@@ -73,18 +82,27 @@ def tell_phases(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     for episode in sorted(found.values(), key=lambda one: one.span[0]):
         episodes[choose_phase(episode.span, spans)].append(episode)
     yield from making.miss_diagnoses(scope, commitment)
+    own = {place: {row.milestone.pk for row in some} for place, some in rows.items()}
+    shots = _sort_shots(proof, spans, own)
     for place, node in enumerate(phases):
         key = f"{PHASE}{node.number}"
         yield Subchapter(key, node.phase.title)
-        yield from _lay_phase(node)
-        yield from _lay_work(key, rows[place], episodes[place], proof)
+        yield from _lay_phase(node, len(rows[place]))
+        yield from _lay_work(key, rows[place], shots[place], node.phase.title)
+        for episode in episodes[place]:
+            yield from (Heading(episode.heading), *episode.told)
     for heading, under in by_heading(rows[None]):
         leaf = under[0].milestone
         key = f"steps-{leaf.key_action.public_id if leaf.key_action else getattr(leaf.objective, 'order', 'all')}"
         yield Subchapter(key, _("Outside the phases: %(what)s") % {"what": heading} if phases else heading)
-        yield from _lay_work(key, under, (), proof)
+        keys = {row.milestone.pk for row in under}
+        yield Paragraph(
+            ngettext("This part has one milestone.", "This part has %(n)s milestones.", len(under)) % {"n": len(under)}
+        )
+        yield from _lay_work(key, under, [one for one in shots[None] if one.piece.milestone_id in keys])
     for episode in episodes[None]:
         yield from (Subchapter(episode.key, episode.heading), *map(_lift_heading, episode.told))
+    yield from steps.lay_papers(proof)
 
 
 def choose_phase(span: Span, phases: Sequence[Span | None]) -> int | None:
@@ -98,27 +116,37 @@ def choose_phase(span: Span, phases: Sequence[Span | None]) -> int | None:
     return max((place for place in shares if shares[place] > 0), key=shares.__getitem__, default=None)
 
 
-def _lay_phase(node: PhaseNode) -> Iterator[Told]:
+def _sort_shots(
+    proof: Sequence[steps.Shown], spans: Sequence[Span | None], milestones: Mapping[int | None, set[int]]
+) -> dict[int | None, list[steps.Shown]]:
+    """A photograph stands in the phase of its day; without one, in that of its milestone."""
+    phase_of = {key: place for place, keys in milestones.items() for key in keys}
+    shots = defaultdict(list)
+    for one in proof:
+        on = one.piece.dated_on
+        place = choose_phase((on, on), spans) if on else None
+        shots[phase_of.get(one.piece.milestone_id) if place is None else place].append(one)
+    return shots
+
+
+def _lay_phase(node: PhaseNode, milestones: int) -> Iterator[Told]:
+    """Its objective, and the phases inside it, are in the table of the route."""
     phase = node.phase
-    yield from lay_pairs(
-        (_("When"), _say_days(phase)), (_("Objective"), phase.objective), (_("Who does what"), phase.roles)
-    )
-    if inside := [one.phase for one in _flatten(node.inside)]:
-        yield Items(tuple(join_lines(one.title, _say_days(one), one.objective) for one in inside))
+    when = say_when(phase.start, phase.end, phase.precision) if phase.start and phase.end else ""
+    planned = when and _("This phase was planned to take place %(when)s.") % {"when": when}
+    yield from lay_prose(planned, phase.roles, milestones and _count_milestones(milestones))
 
 
-def _lay_work(
-    key: str, rows: Sequence[LeafRow], episodes: Sequence[Episode], proof: Sequence[steps.Shown]
-) -> Iterator[Told]:
+def _count_milestones(count: int) -> str:
+    return ngettext("One milestone belongs to it.", "%(n)s milestones belong to it.", count) % {"n": count}
+
+
+def _lay_work(key: str, rows: Sequence[LeafRow], shots: Sequence[steps.Shown], phase: str = "") -> Iterator[Told]:
     if rows:
         kept = f"{sum(one.is_finished for one in rows)}/{len(rows)}"
         yield Figure(f"{key}-kept", _("Verified"), kept, is_shown=False)
-        yield from steps.lay_milestones(rows)
-    for episode in episodes:
-        yield from (Heading(episode.heading), *episode.told)
-    keys = {one.milestone.pk for one in rows}
-    if own := [one for one in proof if one.piece.milestone_id in keys]:
-        yield from (Heading(_("Evidence")), *steps.lay_papers(own), *steps.lay_shots(own))
+        yield from steps.lay_milestones(rows, phase)
+    yield from steps.lay_shots(shots)
 
 
 def _lift_heading(told: Told) -> Told:

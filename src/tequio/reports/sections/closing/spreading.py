@@ -5,6 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from tequio.agreements.pacts.queries.reading import public_pacts
 from tequio.agreements.queries import count_pledges, published_pledges
@@ -13,14 +14,21 @@ from tequio.outreach.campaigns.models import Bulletin, Campaign, Handout, Launch
 from tequio.outreach.campaigns.queries import sum_copies
 from tequio.outreach.media.models import Appearance
 from tequio.outreach.queries import published_items
-from tequio.paper.writing import Heading, Items, Paragraph, table
+from tequio.paper.writing import Items, Paragraph, table
 from tequio.people.electoral.queries import periods_reaching
 from tequio.people.models import Institution
 from tequio.plans.models import Commitment
 from tequio.reports.sections.closing.meeting import lay_gathering
-from tequio.reports.sections.closing.wording import Episode, lay_pairs, point_to, say_span, span_of
-from tequio.reports.sections.saying import days_of, join_lines, uses_part, write_address
-from tequio.reports.sections.telling import Figure, Gap, Scope, Told
+from tequio.reports.sections.closing.wording import Episode, say_pair, span_of
+from tequio.reports.sections.prose import lay_prose, say_purpose, say_when, write_sentence
+from tequio.reports.sections.saying import (
+    cite_page,
+    days_of,
+    join_lines,
+    uses_part,
+    write_address,
+)
+from tequio.reports.sections.telling import Figure, Gap, Proof, Scope, Told
 from tequio.web.templatetags.tequio import day, thousands
 
 
@@ -48,33 +56,43 @@ def _lay_launch(scope: Scope, launch: Launch) -> Iterator[Told]:
     if uses_part(scope, "gatherings"):
         yield from lay_gathering(launch.gathering)
     if portals := [one for one in launch.portals if one["on"]]:
-        yield Heading(_("Portals that publish it"), 2)
-        yield Figure(f"{launch.public_id}-portals", _("Portals that publish it"), str(len(portals)), is_shown=False)
-        yield Items(tuple(join_lines(f"{one['name']} · {day(one['on'])}", one["url"]) for one in portals))
+        title, count = _("Portals that publish it"), len(portals)
+        yield Figure(f"{launch.public_id}-portals", title, str(count), is_shown=False)
+        said = ngettext("What was presented is on one portal.", "What was presented is on %(n)s portals.", count)
+        yield Paragraph(said % {"n": count})
+        lines = tuple(join_lines(f"{one['name']} · {day(one['on'])}", one["url"]) for one in portals)
+        yield Proof(_("Portals of “%(title)s”") % {"title": launch.title}, (Items(lines),))
     for one in (one for one in launch.portals if not one["on"]):
         says = _("“%(portal)s” has not published it yet.") % {"portal": one["name"]}
         yield Gap(says, write_address(launch.get_absolute_url()))
-    yield point_to(launch.get_absolute_url())
+    yield cite_page(launch, launch.title)
 
 
 def _lay_copies(campaign: Campaign, handouts: Sequence[Handout]) -> Iterator[Told]:
-    for place, (count, words) in enumerate(sum_copies(handouts)):
-        yield Figure(f"{campaign.public_id}-copies-{place}", words, thousands(count))
+    sums = sum_copies(handouts)
+    for place, (count, words) in enumerate(sums):
+        yield Figure(f"{campaign.public_id}-copies-{place}", words, thousands(count), False, 0 if place else 7)
+    total, at_events, apart = (count for count, _words in sums)
+    handed = write_sentence(ngettext("One copy was handed out.", "%(n)s copies were handed out.", total), n=total)
+    shared = write_sentence(
+        _("Of them, %(some)s at events and %(others)s in other deliveries."), some=at_events, others=apart
+    )
+    yield from lay_prose(handed, at_events and apart and shared)
     rows = [(row["recipient"], day(one.on), thousands(row["copies"])) for one in handouts for row in one.rows]
-    yield table((_("Who got them"), _("Day"), _("Copies")), rows, (6, 2, 1.6))
+    yield Proof(_("Printed copies"), (table((_("Who got them"), _("Day"), _("Copies")), rows, (6, 2, 1.6)),))
 
 
 def _lay_strategy(campaign: Campaign, posts: Sequence[Bulletin]) -> Iterator[Told]:
-    yield from lay_pairs(
-        (_("Objective"), campaign.objective),
-        (_("Product that it makes known"), campaign.product),
-        (_("Whom it speaks to"), "; ".join(campaign.audiences.splitlines())),
-        (_("By which channels"), "; ".join(campaign.channels.splitlines())),
+    yield from lay_prose(
+        say_purpose(campaign.objective),
+        campaign.product and _("The strategy makes “%(title)s” known.") % {"title": campaign.product},
     )
-    if posts:
-        rows = [(day(one.released_on), one.title, one.get_channel_display()) for one in posts]
-        yield table((_("Day"), _("What is told"), _("Channel")), rows, (1.8, 5, 3))
-    yield point_to(campaign.get_absolute_url())
+    reach = (_("Whom it speaks to"), _("By which channels")), [(campaign.audiences, campaign.channels)]
+    rows = [(day(one.released_on), one.title, one.get_channel_display()) for one in posts]
+    tables = (table(*reach), table((_("Day"), _("What is told"), _("Channel")), rows, (1.8, 5, 3)))
+    if blocks := tuple(one for one in tables if one.columns):
+        yield Proof(campaign.title, blocks)
+    yield cite_page(campaign, campaign.title)
 
 
 def find_appearances(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
@@ -84,8 +102,16 @@ def find_appearances(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
         said = Items(
             tuple(join_lines(f"{one.title} · {one.outlet} · {day(one.appeared_on)}", one.link) for one in found)
         )
-        count = Figure("appearances", _("In the media"), str(len(found)), is_shown=False)
-        yield Episode("media", _("In the media"), (found[0].appeared_on, found[-1].appeared_on), (count, said))
+        title, span = _("In the media"), (found[0].appeared_on, found[-1].appeared_on)
+        count = ngettext(
+            "The media told of it once, %(when)s.", "The media told of it %(n)s times, %(when)s.", len(found)
+        )
+        told = (
+            Figure("appearances", title, str(len(found)), is_shown=False),
+            Paragraph(write_sentence(count, n=len(found), when=say_when(*span))),
+            Proof(title, (said,)),
+        )
+        yield Episode("media", title, span, told)
 
 
 def find_electoral_periods(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
@@ -94,9 +120,12 @@ def find_electoral_periods(scope: Scope, commitment: Commitment) -> Iterator[Epi
     found = periods_reaching(scope.place.public_id).filter(is_cancelled=False, ends_on__gte=first)
     for one in found.filter(starts_on__lte=min(last, scope.today)):
         told = (
-            Paragraph(_("In these days the government could not advertise its work.")),
-            *lay_pairs((_("When"), say_span(one.starts_on, one.ends_on)), (_("Also allowed"), "; ".join(one.allowed))),
-            point_to(one.get_absolute_url()),
+            *lay_prose(
+                _("The government could not advertise its work %(when)s.")
+                % {"when": say_when(one.starts_on, one.ends_on)},
+                one.allowed and say_pair(_("Also allowed"), "; ".join(one.allowed)),
+            ),
+            cite_page(one, one.name),
         )
         yield Episode(f"electoral-{one.public_id}", one.name, (one.starts_on, one.ends_on), told)
 
@@ -115,13 +144,23 @@ def find_pledges(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
         )
         for one in sorted(found, key=lambda one: -len(one.practices.all()))
     ]
+    title, columns = _("Letters of commitment"), (_("Institution"), _("Practices"), _("Which, and how each stands"))
     told = (
-        Figure("pledging", _("Institutions that pledged"), str(counts["institutions"])),
-        Figure("pledged", _("Practices that were pledged"), str(counts["practices"])),
-        Figure("pledges-kept", _("Practices that are published"), str(counts["published"])),
-        table((_("Institution"), _("Practices"), _("Which, and how each stands")), rows, (3.5, 1.4, 6)),
+        Figure("pledging", _("Institutions that pledged"), str(counts["institutions"]), is_shown=False, rank=3),
+        Figure("pledged", _("Practices that were pledged"), str(counts["practices"]), is_shown=False, rank=5),
+        Figure("pledges-kept", _("Practices that are published"), str(counts["published"]), is_shown=False),
+        *lay_prose(*_say_pledged(counts["institutions"], counts["practices"], counts["published"])),
+        Proof(title, (table(columns, rows, (3.5, 1.4, 6)),)),
     )
-    yield Episode("pledges", _("Letters of commitment"), (found[0].signed_on, found[-1].signed_on), told)
+    yield Episode("pledges", title, (found[0].signed_on, found[-1].signed_on), told)
+
+
+def _say_pledged(institutions: int, practices: int, published: int) -> Iterator[str]:
+    signed = ngettext("One institution signed a letter.", "%(n)s institutions signed a letter.", institutions)
+    pledged = ngettext("One practice was pledged.", "In all, %(n)s practices were pledged.", practices)
+    kept = ngettext("One is published already.", "%(n)s are published already.", published)
+    yield from (write_sentence(signed, n=institutions), write_sentence(pledged, n=practices))
+    yield write_sentence(kept, n=published) if published else _("None has been published yet.")
 
 
 def _name_whole(body: Institution) -> str:
@@ -132,11 +171,11 @@ def find_pacts(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
     """Yield the data agreements that adhere to it."""
     for one in public_pacts().filter(commitment=commitment).order_by("pk"):
         if one.signed_on and uses_part(scope, "agreements"):
-            said = lay_pairs(
-                (_("What for"), one.purpose),
-                (_("Who signs"), "; ".join(party.name for party in one.parties.all())),
-                (_("Period"), say_span(one.signed_on, one.ended_on or one.ends_on)),
-                (_("How it stands"), one.get_state_display()),
+            signed = write_sentence(
+                _("It is an agreement between %(who)s, in force %(when)s (%(state)s)."),
+                who=[party.name for party in one.parties.all()],
+                when=say_when(one.signed_on, one.ended_on or one.ends_on),
+                state=one.get_state_display().lower(),
             )
-            told = (*said, point_to(one.get_absolute_url()))
+            told = (*lay_prose(signed, say_purpose(one.purpose)), cite_page(one, one))
             yield Episode(f"pact-{one.public_id}", str(one), (one.signed_on, one.signed_on), told)

@@ -12,11 +12,18 @@ from tequio.files import queries as files
 from tequio.paper.writing import Items, table
 from tequio.people.queries import Visitor
 from tequio.reports.sections.closing.wording import say_span
-from tequio.reports.sections.saying import join_lines, name_milestone, say_first_end, say_standing, write_address
-from tequio.reports.sections.telling import Gap, Shot, Told
+from tequio.reports.sections.saying import (
+    cite_evidence,
+    is_photograph,
+    join_lines,
+    name_milestone,
+    say_first_end,
+    say_standing,
+    write_address,
+)
+from tequio.reports.sections.telling import Gap, Printed, Proof, Shot, Told
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries import LeafRow, evidence_visible_to
-from tequio.web.templatetags.tequio import period
 
 
 @dataclass(frozen=True)
@@ -42,32 +49,31 @@ def say_dates(row: LeafRow) -> str:
     return join_lines(say_span(dated.start, dated.end, dated.precision), say_first_end(row))
 
 
-def lay_milestones(rows: Sequence[LeafRow]) -> Iterator[Told]:
-    """Say how some milestones stand, and name those that nothing proves."""
-    cells = [(name_milestone(one.milestone), say_dates(one), say_standing(one)) for one in rows]
-    yield table((_("Milestone"), _("When"), _("How it stands")), cells, (5, 2.6, 2.8))
+def lay_milestones(rows: Sequence[LeafRow], phase: str = "") -> Iterator[Told]:
+    """Say in the annex how some milestones stand, and name those that nothing proves."""
+    cells = [(name_milestone(one.milestone), say_dates(one), say_standing(one), phase) for one in rows]
+    columns = (_("Milestone"), _("When"), _("How it stands"), _("Phase"))
+    yield prove_standing(table(columns, cells, (5, 2.9, 2.9, 1.9)))
     for one in rows:
         if not one.accepted_count:
             says = _("“%(title)s” has no accepted evidence.") % {"title": one.milestone.short}
             yield Gap(says, write_address(one.milestone.get_absolute_url()))
 
 
+def prove_standing(*blocks: Printed) -> Proof:
+    """Add to the annex that tells how far a commitment got."""
+    return Proof(_("How each milestone stands"), blocks)
+
+
 def lay_papers(proof: Iterable[Shown]) -> Iterator[Told]:
-    """List the pieces that are no pictures, each with its source and where it is read."""
-    said = [
-        join_lines(
-            " · ".join(filter(None, (one.title, one.credit, period(one.dated_on)))),
-            one.url or write_address(one.get_absolute_url()),
-        )
-        for one in (shown.piece for shown in proof if not shown.is_picture)
-    ]
-    if said:
-        yield Items(tuple(said))
+    """List the pieces in the annex, each with its source and where it is read."""
+    if said := tuple(cite_evidence(one.piece) for one in proof):
+        yield Proof(_("Accepted evidence"), (Items(said),))
 
 
 def lay_shots(proof: Iterable[Shown]) -> Iterator[Told]:
-    """Show the pieces that are pictures."""
-    for one in (shown.piece for shown in proof if shown.is_picture):
+    """Show the pieces that are photographs."""
+    for one in (shown.piece for shown in proof if shown.is_picture and is_photograph(shown.piece)):
         if one.file:
             yield Shot(one.file.public_id, one.title, one.title, one.credit)
         if not one.credit:

@@ -14,7 +14,7 @@ from django.utils.translation import gettext as _
 from tequio.paper.writing import Block, Heading, Paragraph
 from tequio.plans.models import Commitment
 from tequio.reports.sections.saying import Span, join_lines, write_address
-from tequio.reports.sections.telling import Gap, Scope, Section, Told
+from tequio.reports.sections.telling import Gap, Scope, Section, Source, Told
 from tequio.tracking.queries import is_public
 from tequio.web.templatetags.tequio import period
 
@@ -51,9 +51,9 @@ def span_of(commitment: Commitment) -> Span:
     return commitment.start or commitment.plan.start, commitment.ends_on or commitment.plan.ends_on
 
 
-def point_to(path: str) -> Paragraph:
-    """Say where all of it is read."""
-    return Paragraph(_("Read more: %(address)s") % {"address": write_address(path)}, "note")
+def point_to(path: str, title: str = "") -> Source:
+    """Say in the annex where all of it is read."""
+    return Source(write_address(path), title)
 
 
 def say_span(start: date | None, end: date | None, precision: str = "day") -> str:
