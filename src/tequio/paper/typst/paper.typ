@@ -99,7 +99,7 @@
     set text(weight: if is-chapter { "semibold" } else { "regular" })
     block(above: if is-chapter { 1em } else { 0.7em }, inset: (left: if is-chapter { 0pt } else { 1.2em }), link(it.element.location(), it.inner()))
   }
-  set outline.entry(fill: text(fill: line-colour, weight: "regular", repeat(gap: 0.25em)[.]))
+  set outline.entry(fill: line(length: 100%, stroke: (paint: line-colour, thickness: 1pt, cap: "round", dash: (0pt, 4.5pt))))
   heading(level: 2, outlined: false, bookmarked: true, paper.contents.title)
   outline(title: none, depth: paper.contents.depth + 1)
 }
