@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 from django.test import Client
 from django.urls import reverse
+from lxml import html
 
 from tequio.jobs.models import SuspendedAddress
 from tequio.jobs.queries import hash_address
@@ -72,7 +73,7 @@ def test_an_institution_without_anybody_is_a_gap_until_somebody_accepts(
         assert "Inventario de datos" in page, name
     form = client.get(link).content.decode()
     assert f'value="{empty.public_id}" selected' in form
-    assert 'value="liaison" selected' in form
+    assert html.fromstring(form).xpath("//input[@name='role'][@checked]/@value") == ["liaison"]
 
     by = {"actor": drafts.coordination, "at": at}
     people.invite(institution=empty, role="liaison", email="nueva@nl.example", **by)

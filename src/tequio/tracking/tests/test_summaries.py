@@ -102,7 +102,7 @@ def test_cards_tell_of_dates_periods_and_resources(story, at):
         sentence="1 period has closed.",
         is_urgent=False,
     )
-    assert queries.periods_aspect(story.other_plan, *seen).sentence == "0 periods have closed."
+    assert queries.periods_aspect(story.other_plan, *seen).sentence == "None is set yet."
     story.plan.state = story.lab.state = "withdrawn"
     assert not any(
         card(story.lab, *seen) for card in (queries.moves_aspect, queries.questions_aspect, sides.sides_aspect)
