@@ -176,7 +176,7 @@ class People:
         """Let the liaison hand in evidence."""
         visit, table = self.liaison, f"museo,visitas\n{title},12\n"
         visit.open(milestone)
-        visit.send("Entregar", {"upload": ("catalogo.csv", table)}, kind="report", title=title)
+        visit.send("Enviar el reporte", {"upload": ("catalogo.csv", table)}, kind="report", title=title)
         assert title in visit.text
 
     def accept(self, milestone: str) -> None:

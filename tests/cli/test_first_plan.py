@@ -151,10 +151,9 @@ def prove_step(site, liaison, verifier, title):
     """Hand in evidence and report from one desk, and accept from the other."""
     liaison.page.goto(f"{site.url}/escritorio/?q={title}")
     liaison.press(title, "link")
-    liaison.main.locator("summary", has_text="Entregar evidencia").click()
     liaison.upload("constancia.txt", f"Quedó hecho: {title}.".encode())
+    liaison.main.locator("summary", has_text="Cambiar título").click()
     liaison.field("Qué muestra").fill("Constancia")
-    liaison.press("Entregar")
     liaison.field("Finalizado").check()
     liaison.press("Enviar el")
     verifier.page.goto(f"{site.url}/escritorio/")

@@ -225,7 +225,7 @@ def refused(world: SimpleNamespace, visit: Visit, milestone: Milestone, status: 
     page = visit(milestone.get_absolute_url(), cookies=world.cookies["liaison"])
     page.check(f"#report input[value={status}]")
     page.click("#report button[type=submit]")
-    (error,) = page.locator("#report .error").all()
+    (error,) = page.locator("#report .wrong .error").all()
     return str(error.get_attribute("id")).removeprefix("id_report-").removesuffix("_error")
 
 
@@ -235,8 +235,10 @@ def hand_in(world: SimpleNamespace, visit: Visit, milestone: Milestone, folder: 
     paper.write_text("Reporte del diagnóstico: qué datos hay y en qué estado.\n", encoding="utf-8")
     page = visit(milestone.get_absolute_url() + "#hand-in", cookies=world.cookies["liaison"])
     page.set_input_files("#hand-in input[type=file]", paper)
-    page.fill("#hand-in [name=evidence-title]", "Reporte del diagnóstico")
-    page.click("#hand-in button[type=submit]")
+    page.click("#hand-in summary:has-text('Cambiar título')")
+    page.fill("#hand-in [name=report-title]", "Reporte del diagnóstico")
+    with page.expect_navigation():
+        page.click("#hand-in button[type=submit]")
     assert page.locator(".error-summary").count() == 0, page.locator(".error-summary").text_content()
 
 
@@ -244,8 +246,8 @@ def accept(world: SimpleNamespace, visit: Visit, milestone: Milestone) -> None:
     """Review the report, from the queue."""
     page = visit(f"/{PLACE}/revisar/", cookies=world.cookies["coordination"])
     page.click("text=Reporte del diagnóstico")
-    page.check("#evidence input[value=accepted]")
-    page.click("#evidence form:has(input[value=accepted]) button[type=submit]")
+    page.check("#review input[value=accepted]")
+    page.click("#review button[type=submit]")
     assert milestone.get_absolute_url() in page.url
 
 

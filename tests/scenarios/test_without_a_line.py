@@ -189,7 +189,7 @@ def test_a_form_that_breaks_on_its_way_stays_on_its_page_and_is_done_once(
     leaf = worlds.milestone(world.lab, "Inventario")
     page = visit(line.url + leaf.get_absolute_url(), cookies=cookies_of(world.liaison), worker=True)
     page.wait_for_function(IS_READY)
-    page.click("details:has(#hand-in) summary")
+    page.click("#hand-in summary:has-text('Cambiar título')")
     page.fill("#hand-in [name$=title]", "Minuta de la mesa")
     minutes = b"Se acuerda publicar los datos.\n" * 10_000
     file = {"name": "minuta.txt", "mimeType": "text/plain", "buffer": minutes}

@@ -5,18 +5,20 @@ from __future__ import annotations
 from collections.abc import Callable, Mapping, Sequence
 from datetime import UTC, date, datetime, timedelta
 from decimal import Decimal
+from io import BytesIO
 from typing import Any
 
 from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import translation
+from PIL import Image, ImageDraw
 
 from tequio.config import rooms
 from tequio.config.telling import read_dates
 from tequio.contributions import actions as contributions
 from tequio.contributions.models import Contribution
 from tequio.contributions.vocab import Purpose
-from tequio.files.vocab import Licence
+from tequio.files.vocab import Consent, Licence
 from tequio.gatherings import actions as gatherings
 from tequio.kit import clock
 from tequio.kit.actor import SYSTEM
@@ -320,13 +322,15 @@ def _act_on_milestone(
     if what == "status":
         tracking.report_status(milestone=milestone, status=rest[0], note=rest[1], value=value, actor=actor, at=at)
     elif what == "evidence":
+        drawing = _draw_street(int(extra["lamps"])) if "lamps" in extra else None
         tracking.submit_evidence(
             milestone=milestone,
             kind=rest[0],
             title=rest[1],
             credit=str(actor.office.institution),
             licence=Licence.CC_BY,
-            upload=None if "url" in extra else _write_paper(rest[1], milestone, at.date()),
+            upload=None if "url" in extra else drawing or _write_paper(rest[1], milestone, at.date()),
+            consent=Consent.NOBODY if drawing else None,
             url=extra.get("url", ""),
             dated_on=at.date(),
             value=value,
@@ -345,3 +349,16 @@ def _write_paper(title: str, milestone: Milestone, day: date) -> SimpleUploadedF
     """Write the small document that stands for a piece of evidence in the demo."""
     body = f"{title}\n\nHito: {milestone.title}\nFecha: {day}\n\nDocumento de muestra: no es un documento oficial.\n"
     return SimpleUploadedFile(f"evidencia-{day}.txt", body.encode(), content_type="text/plain")
+
+
+def _draw_street(lamps: int) -> SimpleUploadedFile:
+    """Draw a street at night with some lamps lit, which stands for a photograph in the demo."""
+    pen = ImageDraw.Draw(picture := Image.new("RGB", (640, 480), "#1b2636"))
+    pen.rectangle((0, 390, 640, 480), "#443b32")
+    for number in range(1, lamps + 1):
+        x = 640 * number // (lamps + 1)
+        pen.polygon([(x, 130), (x - 70, 420), (x + 70, 420)], "#7d6a3a")
+        pen.rectangle((x - 3, 130, x + 3, 410), "#211c18")
+        pen.ellipse((x - 16, 112, x + 16, 144), "#f0c064")
+    picture.save(written := BytesIO(), "PNG")
+    return SimpleUploadedFile(f"calle-{lamps}.png", written.getvalue(), "image/png")

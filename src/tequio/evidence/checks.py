@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from copy import copy
 from datetime import datetime
 
@@ -11,10 +12,10 @@ from django.core.validators import URLValidator
 from django.utils.translation import gettext_lazy as _
 
 from tequio.evidence.models import Piece, PieceQuerySet
-from tequio.evidence.vocab import EvidenceKind, EvidenceState, ReviewDecision
+from tequio.evidence.vocab import KIND_WORDS, PEOPLE_KINDS, EvidenceKind, EvidenceState, ReviewDecision
 from tequio.files import actions as files
 from tequio.files.queries import list_unanswered_scans
-from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Licence
+from tequio.files.vocab import CREDIT_LENGTH, PICTURES, TITLE_LENGTH, Licence
 from tequio.kit import ids, text
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused
@@ -78,6 +79,15 @@ def take_again[P: Piece](withdrawn: P, *, place: Jurisdiction, actor: Officer, a
     piece.public_id, piece.state = ids.public_id(), EvidenceState.SUBMITTED
     _sign_piece(piece, place, actor, at)
     return piece
+
+
+def guess_kind(name: str) -> str:
+    """Return the kind that the name of a file tells, or nothing. A list of people goes first: it stays private."""
+    words = re.findall("[a-z]+", text.fold(re.sub("(?<=[a-z])(?=[A-Z])", " ", name)))
+    told = [kind for word in words for kind, pattern in KIND_WORDS.items() if re.fullmatch(pattern, word)]
+    if told:
+        return next((kind for kind in told if kind in PEOPLE_KINDS), told[0]).value
+    return EvidenceKind.PHOTOGRAPH.value if name.lower().endswith(tuple(PICTURES.split(","))) else ""
 
 
 def ruling(decision: str, reason: str) -> tuple[bool, str]:

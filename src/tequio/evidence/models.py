@@ -5,12 +5,20 @@ from __future__ import annotations
 import hashlib
 import re
 from typing import ClassVar, Self
+from urllib.parse import urlsplit
 
 from django.db import models
 from django.db.models import Q
 from django.utils.translation import gettext_lazy as _
 
-from tequio.evidence.vocab import PEOPLE_TITLE, STANDING_PIECES, EvidenceKind, EvidenceState
+from tequio.evidence.vocab import (
+    PEOPLE_KINDS,
+    PEOPLE_TITLE,
+    SHARED_DRIVES,
+    STANDING_PIECES,
+    EvidenceKind,
+    EvidenceState,
+)
 from tequio.files.models import File
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Licence
 from tequio.kit import ids
@@ -88,7 +96,13 @@ class Piece(models.Model):
     @property
     def lists_people(self) -> bool:
         """Whether it is a list of people, by its kind or its title."""
-        return self.kind == EvidenceKind.DIRECTORY or bool(_PEOPLE_TITLE.search(fold(self.title)))
+        return self.kind in PEOPLE_KINDS or bool(_PEOPLE_TITLE.search(fold(self.title)))
+
+    @property
+    def is_on_shared_drive(self) -> bool:
+        """Whether it is a link that may ask its readers for permission."""
+        host = f".{urlsplit(self.url).hostname}"
+        return any(host.endswith(f".{one}") for one in SHARED_DRIVES)
 
     @property
     def proof(self) -> Proof:

@@ -23,6 +23,9 @@ class EvidenceKind(models.TextChoices):
     RESULTS_REPORT = "results-report", _("Results report")
     FINAL_DOCUMENT = "final-document", _("Final document")
     MINUTES = "minutes", _("Minutes")
+    ACT = "act", _("Signed record")
+    OFFICIAL_LETTER = "official-letter", _("Official letter")
+    ATTENDANCE_LIST = "attendance-list", _("Attendance list")
     PROCEEDINGS = "proceedings", _("Proceedings")
     MICROSITE = "microsite", _("Microsite")
     PRESS_RELEASE = "press-release", _("Press release")
@@ -30,6 +33,40 @@ class EvidenceKind(models.TextChoices):
     LINK = "link", _("Link")
     OTHER = "other", _("Other")
 
+
+# A file of one of these kinds begins private, whatever is found in it.
+PEOPLE_KINDS = (EvidenceKind.DIRECTORY, EvidenceKind.ATTENDANCE_LIST)
+
+# Words of a file's name, in small letters without accents, that tell its kind; the first one said decides.
+KIND_WORDS = {
+    EvidenceKind.ATTENDANCE_LIST: "asistencias?|asistentes",
+    EvidenceKind.DIRECTORY: "directorio|padron",
+    EvidenceKind.OFFICIAL_LETTER: "oficios?",
+    EvidenceKind.ACT: "actas?",
+    EvidenceKind.MINUTES: "minutas?",
+    EvidenceKind.AGREEMENT: "convenios?",
+    EvidenceKind.CALL: "convocatorias?",
+    EvidenceKind.PRESS_RELEASE: "comunicados?|boletin",
+    EvidenceKind.REPORT: "reportes?|informes?",
+}
+
+# Where a link opens only for those whom its owner lets in; each with its subdomains.
+SHARED_DRIVES = (
+    "drive.google.com",
+    "docs.google.com",
+    "photos.google.com",
+    "photos.app.goo.gl",
+    "onedrive.live.com",
+    "1drv.ms",
+    "sharepoint.com",
+    "dropbox.com",
+    "box.com",
+    "icloud.com",
+)
+DRIVE_ADVICE = _(
+    "This link leads to a shared drive. Check that anyone with the link can view it, and nobody can edit it: try it "
+    "in a private window. Better still, attach the files: a link can stop working."
+)
 
 # Titles of lists of people, in small letters without accents: such a file begins private.
 PEOPLE_TITLE = (

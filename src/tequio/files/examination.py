@@ -140,15 +140,19 @@ def shrink_picture(upload: UploadedFile[bytes], most: int) -> UploadedFile[bytes
     return small
 
 
+def check_size(size: int) -> None:
+    """Raise Refused for a file of more bytes than the site takes."""
+    if size > settings.FILES_LIMIT:
+        too_large = _("The file is larger than %(limit)s MB. Reduce its pictures or divide it in parts.")
+        raise Refused("upload", too_large % {"limit": settings.FILES_LIMIT // (1024 * 1024)})
+
+
 def receive_upload(upload: UploadedFile[bytes], received: storage.Incoming) -> None:
     """Write an upload to the disk while counting and hashing it."""
     upload.seek(0)
     for chunk in upload.chunks():
         received.write(chunk)
-        if received.size > settings.FILES_LIMIT:
-            limit = {"limit": settings.FILES_LIMIT // (1024 * 1024)}
-            too_large = _("The file is larger than %(limit)s MB. Reduce its pictures or divide it in parts.")
-            raise Refused("upload", too_large % limit)
+        check_size(received.size)
     received.flush()
     if received.size == 0:
         raise Refused("upload", _("The file is empty. Check that you chose the right one."))

@@ -195,6 +195,11 @@ class Screening(models.Model):
         return bool(self.cause or self.left_out or self.file.is_unclean)
 
     @property
+    def only_needs_answer(self) -> bool:
+        """Whether nothing was found or suspected in it, and all that is left is that somebody looks at its pictures."""
+        return self.needs_answer and not (self.is_grave or self.found or self.suspicions)
+
+    @property
     def findings(self) -> list[str]:
         """Say what was found where, one sentence for each."""
         return [_describe_finding(one) for one in self.found]

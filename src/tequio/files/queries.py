@@ -18,6 +18,7 @@ from tequio.files import publiccopy, screening, storage
 from tequio.files.archives import is_archive as is_archive
 from tequio.files.archives import read_archive as read_archive
 from tequio.files.archives import refuse_members as refuse_members
+from tequio.files.examination import check_size as check_size
 from tequio.files.examination import examine_ahead as examine_ahead
 from tequio.files.examination import examine_first as examine_first
 from tequio.files.examination import shrink_picture as shrink_picture

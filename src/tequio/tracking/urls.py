@@ -71,6 +71,8 @@ urlpatterns: list[URLPattern] = [
     ),
     route_page("hitos", milestones.milestone, "milestone"),
     route_page("hitos", milestones.report, "report_status", "estatus/"),
+    route_page("hitos", milestones.hold_file, "hold_file", "archivos/"),
+    route_page("hitos", milestones.review_together, "review_pieces", "revisar/"),
     route_page("hitos", milestones.submit, "submit_evidence", "evidencia/"),
     route_page("hitos", milestones.review, "review_evidence", rf"{_PIECE}/revisar/"),
     route_page("hitos", milestones.undo_review, "undo_review", rf"{_PIECE}/deshacer-revision/"),

@@ -22,5 +22,6 @@ from tequio.tracking.actions.periods import (
     lay_periods,
     send_report,
 )
+from tequio.tracking.actions.pieces import PiecesRefused, report_with_evidence, review_pieces
 from tequio.tracking.actions.statuses import erase_note, report_prior_status, report_status
 from tequio.tracking.actions.together import Attachment, Rehearsed, Report, RowsRefused, report_statuses

@@ -1,6 +1,6 @@
 """The facts that this room states. What is free text stays on the page; a leaf cites an official's note by its hash."""
 
-from tequio.tracking.events.archives import ArchiveSubmitted
+from tequio.tracking.events.archives import ArchiveSubmitted, PiecesReviewed, ProofReported
 from tequio.tracking.events.moves import (
     MoveAccepted,
     MoveDeclined,

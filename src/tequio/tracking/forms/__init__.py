@@ -11,7 +11,9 @@ from tequio.tracking.forms.periods import (
     SpanCorrectionForm,
     SpanForm,
 )
+from tequio.tracking.forms.proof import ProofForm
 from tequio.tracking.forms.reports import EvidenceForm, QuickReportForm, ReportForm, ResubmissionForm, ReviewForm
+from tequio.tracking.forms.reviews import ReviewsForm
 from tequio.tracking.forms.searches import (
     AlertSearch,
     CommitmentSearch,

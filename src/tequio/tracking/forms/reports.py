@@ -101,8 +101,21 @@ class PieceForm(RefusableForm):
     dated_on = forms.DateField(label=_("Date of the document"), required=False, widget=_DAY)
 
 
+def build_version_field(versions: Sequence[Version]) -> forms.Field:
+    """Return the field in which a published version of a dataset is chosen as evidence."""
+    offered = {one.public_id: one for one in versions}
+    return forms.TypedChoiceField(
+        label=_("Or a dataset that you published"),
+        help_text=_("The public record cites this exact version. Its licence is the dataset's."),
+        choices=[("", _("None")), *((key, name_version(one)) for key, one in offered.items())],
+        coerce=offered.get,
+        empty_value=None,
+        required=False,
+    )
+
+
 class EvidenceForm(PieceForm):
-    """What proves a milestone."""
+    """One piece that proves a milestone, as programs and pages of earlier releases send it."""
 
     value = NumberField(label=_("Value that it proves"), required=False, min_value=0, decimal_places=2, max_digits=14)
 
@@ -116,15 +129,7 @@ class EvidenceForm(PieceForm):
         if not milestone.target:
             del self.fields["value"]
         if versions:
-            offered = {one.public_id: one for one in versions}
-            self.fields["version"] = forms.TypedChoiceField(
-                label=_("Or a dataset that you published"),
-                help_text=_("The public record cites this exact version. Its licence is the dataset's."),
-                choices=[("", _("None")), *((key, name_version(one)) for key, one in offered.items())],
-                coerce=offered.get,
-                empty_value=None,
-                required=False,
-            )
+            self.fields["version"] = build_version_field(versions)
             self.order_fields(["kind", "upload", "url", "version"])
             self.fields["title"].required = False
             self.fields["title"].is_needed = self.fields["version"].is_needed = True  # type: ignore[attr-defined]

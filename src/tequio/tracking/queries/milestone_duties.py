@@ -105,7 +105,7 @@ def _make_duty(row: LeafRow, kind: str) -> Duty:
     url, about, named = leaf.get_absolute_url(), leaf.commitment.title, {"title": leaf.short}
     if row.is_claim:  # noted as finished when its plan came to this site
         what = _("Reported as finished, and its evidence is missing: %(title)s") % named
-        return Duty(f"{leaf.urn}#prove", kind, what, f"{url}#evidence", None, about, _("Hand in evidence"))
+        return Duty(f"{leaf.urn}#prove", kind, what, f"{url}#report", None, about, _("Hand in evidence"))
     what = (
         _("Report how it stands (no report yet): %(title)s") if kind == UNREPORTED else _("Finish: %(title)s")
     ) % named

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Sequence
 from typing import Any
 
 from django.contrib import messages
@@ -14,6 +14,7 @@ from django.utils.html import format_html
 from django.utils.translation import gettext as _
 
 from tequio.evidence.models import Piece
+from tequio.evidence.vocab import DRIVE_ADVICE
 from tequio.files import queries as files
 from tequio.kit.clock import now
 from tequio.kit.ids import PUBLIC_ID
@@ -78,15 +79,27 @@ def hand_in(request: Request, submit: Callable[..., Piece], **said: Any) -> None
     else:
         pieces = [submit(**said, actor=actor, at=at)]
     _tell_handed_in(request, pieces)
+    warn_of_shared_drive(request, pieces)
 
 
-def _tell_handed_in(request: Request, pieces: list[Piece]) -> None:
+def _tell_handed_in(request: Request, pieces: Sequence[Piece]) -> None:
     if len(pieces) == 1:
         messages.success(request, _("The evidence was handed in. Somebody of another institution will review it."))
         warn_of_personal_data(request, pieces[0])
         return
     says = _("The ZIP became %(n)s pieces of evidence. Somebody of another institution will review each.")
     messages.success(request, says % {"n": len(pieces)})
+    warn_of_grave_files(request, pieces)
+
+
+def warn_of_shared_drive(request: Request, pieces: Sequence[Piece]) -> None:
+    """Remind whoever handed in a link to a shared drive that others may not be let in."""
+    if any(one.is_on_shared_drive for one in pieces):
+        messages.warning(request, DRIVE_ADVICE)
+
+
+def warn_of_grave_files(request: Request, pieces: Sequence[Piece]) -> None:
+    """Name the files that may hold personal data, for whoever handed them in."""
     found = files.screenings_of([one.file_id for one in pieces if one.file_id])
     if grave := [one.file.name for one in pieces if one.file and one.file.pk in found and found[one.file.pk].is_grave]:
         says = _("There may be personal data in %(files)s. A note beside each says where, and what to do.")
@@ -131,8 +144,14 @@ def ask_to_resubmit(
 def confirm_review(request: Request, file_id: int | None) -> None:
     """Say that a review is saved and, if its file still waits for a decision, why and where to make it."""
     messages.success(request, _("Your review is saved, with your role and the date."))
-    found = files.screenings_of([file_id]).get(file_id) if file_id else None
-    if found and found.file.is_private and not (found.sharing or found.needs_answer):
-        said = _("The file is still private."), found.get_cause_display()
-        link = found.get_absolute_url(), _("Decide who may read it")
-        messages.warning(request, format_html('{} {} <a href="{}">{}</a>', *said, *link))
+    warn_of_private_files(request, [file_id] if file_id else [])
+
+
+def warn_of_private_files(request: Request, file_ids: Sequence[int]) -> None:
+    """Say of each reviewed file that still waits for a decision why it does, and where to make it."""
+    for found in files.screenings_of(file_ids).values():
+        if found.file.is_private and not (found.sharing or found.needs_answer):
+            name = f"«{found.file.name}»: " if len(file_ids) > 1 else ""
+            said = name, _("The file is still private."), found.get_cause_display()
+            link = found.get_absolute_url(), _("Decide who may read it")
+            messages.warning(request, format_html('{}{} {} <a href="{}">{}</a>', *said, *link))

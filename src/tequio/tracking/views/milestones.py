@@ -9,7 +9,7 @@ from typing import Any
 
 from django.contrib import messages
 from django.db.models import prefetch_related_objects
-from django.http import Http404, HttpResponse
+from django.http import Http404, HttpResponse, JsonResponse
 from django.shortcuts import get_object_or_404, redirect
 from django.utils.html import format_html
 from django.utils.translation import gettext as _
@@ -25,17 +25,17 @@ from tequio.files import queries as stored
 from tequio.kit import clock
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Decision, Refused, require
-from tequio.people.models import Office
 from tequio.people.queries import Officer, Request
 from tequio.plans import policies as plan_policies
 from tequio.plans import queries as plan_queries
 from tequio.plans.models import Milestone
 from tequio.record import queries as record
 from tequio.tracking import actions, policies, queries
-from tequio.tracking.forms import EvidenceForm, ReportForm, ResubmissionForm, ReviewForm
+from tequio.tracking.forms import EvidenceForm, ProofForm, ResubmissionForm, ReviewForm, ReviewsForm
 from tequio.tracking.models import Evidence
 from tequio.tracking.queries.counts import list_counted
 from tequio.tracking.views.asked import ask_to_resubmit, confirm_review, hand_in, milestone_of
+from tequio.tracking.views.pieces import hold_files, save_report, save_reviews
 from tequio.tracking.vocab import Left, Status
 from tequio.web.forms import RefusableForm, WithdrawalForm, posted, showing_refusals
 from tequio.web.page import canonical, page
@@ -53,20 +53,49 @@ def milestone(request: Request, public_id: str, slug: str) -> HttpResponse:
 
 @require_POST
 def report(request: Request, public_id: str, slug: str) -> HttpResponse:
-    """Report how a milestone stands."""
+    """Report how a milestone stands, with its evidence: all of it is kept, or nothing."""
     found = milestone_of(request, public_id)
-    form = ReportForm(request.POST, milestone=found, prefix="report")
+    versions = []
+    if request.FILES or "report-shown" in request.POST:  # the whole form; a row of a list sends only its status
+        require(policies.can_report_status(request.actor, found))  # nobody else's files are opened
+        versions = _own_versions(request.actor)
+    form = ProofForm(request.POST, request.FILES, milestone=found, actor=request.actor, versions=versions)
     if form.is_valid():
         with form.showing_refusals():
-            standing = actions.report_status(milestone=found, **form.cleaned_data, actor=request.actor, at=clock.now())
-            messages.success(request, _report_message(standing.is_claim))
+            save_report(request, form)
             return redirect("tracking:mine") if "to_list" in request.POST else redirect(found)
+    hold_files(request, form)
     return _show_milestone(request, found, report_form=form)
 
 
 @require_POST
+def hold_file(request: Request, public_id: str, slug: str) -> HttpResponse:
+    """Take a file ahead of its report, so that the page can show how far it is; answer with its ticket."""
+    require(policies.can_submit_evidence(request.actor, milestone_of(request, public_id)))
+    if not (upload := request.FILES.get("upload")):
+        raise Refused("upload", _("The file is empty. Check that you chose the right one."))
+    ticket = files.hold_upload(upload=upload, actor=request.actor, at=clock.now())
+    return JsonResponse({"ticket": ticket}, headers={"Cache-Control": "private, no-store"})
+
+
+@require_POST
+def review_together(request: Request, public_id: str, slug: str) -> HttpResponse:
+    """Accept or return the pieces that a page showed: every decision is kept, or none."""
+    found = milestone_of(request, public_id)
+    require(policies.can_open_review_queue(request.actor, request.jurisdiction))
+    form = ReviewsForm(request.POST, rows=queries.pieces_of(found, request.actor))
+    if not form.cards:  # the policy says why
+        require(policies.can_review_evidence(request.actor, _find_piece(request, found, request.POST.get("piece", ""))))
+    if form.is_valid():
+        with form.showing_refusals():
+            save_reviews(request, found, form)
+            return redirect(found)
+    return _show_milestone(request, found, reviews_form=form)
+
+
+@require_POST
 def submit(request: Request, public_id: str, slug: str) -> HttpResponse:
-    """Hand in a piece of evidence."""
+    """Hand in one piece of evidence, as programs and pages of earlier releases do."""
     found = milestone_of(request, public_id)
     versions = _own_versions(request.actor)
     form = _bind_evidence_form(request, found, versions)
@@ -114,7 +143,7 @@ def review(request: Request, public_id: str, slug: str, evidence_id: str) -> Htt
             actions.review_evidence(evidence=piece, **form.cleaned_data, actor=request.actor, at=clock.now())
             confirm_review(request, piece.file_id)
             return redirect(found.get_absolute_url() + "#evidence")
-    return _show_milestone(request, found, review_form=form, reviewed=piece)
+    return _show_milestone(request, found, review_form=form)
 
 
 def undo_review(request: Request, public_id: str, slug: str, evidence_id: str) -> HttpResponse:
@@ -210,7 +239,8 @@ def _show_milestone(request: Request, milestone: Milestone, **bound: Any) -> Htt
         "mark": record.about(milestone.commitment.urn),
     }
     if may_report and isinstance(request.actor, Officer):
-        context |= _reporting_forms(milestone, row, request.actor, [one[0].evidence for one in context["pieces"]])
+        pieces = [one[0].evidence for one in context["pieces"]]
+        context |= _reporting_forms(row, request.actor, pieces, bound.pop("report_form", None))
     return page(request, "tracking/milestone.html", **(context | bound))
 
 
@@ -249,21 +279,14 @@ def _own_versions(actor: Actor) -> list[Version]:
 
 
 def _reporting_forms(
-    milestone: Milestone, row: queries.LeafRow, actor: Officer, pieces: list[Evidence]
+    row: queries.LeafRow, actor: Officer, pieces: list[Evidence], sent: ProofForm | None
 ) -> dict[str, Any]:
-    """Return what whoever reports on a milestone may send: how it stands, and evidence."""
-    piece = {"kind": next(iter(row.missing_kinds), ""), "credit": str(actor.office.institution)}
+    """Return what whoever reports on a milestone may send: how it stands, with its evidence."""
+    milestone = row.milestone
+    form = sent or ProofForm(milestone=milestone, actor=actor, versions=_own_versions(actor))
+    form.describe(row)
     return {
-        "report_form": ReportForm(
-            milestone=milestone, prefix="report", initial={"status": row.status, "value": row.value}
-        ),
-        "evidence_form": EvidenceForm(
-            milestone=milestone,
-            versions=_own_versions(actor),
-            asks_day=row.is_undated,
-            prefix="evidence",
-            initial=piece,
-        ),
+        "report_form": form,
         "to_confirm": _status_to_confirm(row),
         "may_amend": plan_policies.can_amend(actor, milestone.commitment),
         "to_resubmit": [one for one in pieces if policies.can_resubmit_evidence(actor, one)],
@@ -271,20 +294,21 @@ def _reporting_forms(
     }
 
 
-def _pieces_with_forms(
-    request: Request, milestone: Milestone, at: datetime, bound: dict[str, Any]
-) -> list[tuple[queries.PieceRow, ReviewForm | None, list[Office] | None, bool]]:
-    """Return each piece with its form and, for offices, who may review it and whether it is their own work."""
+def _offer_pieces(request: Request, milestone: Milestone, at: datetime, bound: dict[str, Any]) -> dict[str, Any]:
+    """Return each piece with, for offices, who may review it and whether it is their own work; and the review."""
     is_open = isinstance(request.actor, Officer) and not milestone.is_dropped
     reviewers = queries.reviewers_of(milestone, at) if is_open else {}
     own = queries.own_pieces(request.actor, milestone) if reviewers else set()
-    pieces = [(one, one.evidence.pk) for one in queries.pieces_of(milestone, request.actor)]
-    return [(one, _review_form(one, bound), reviewers.get(key), key in own) for one, key in pieces]
-
-
-def _offer_pieces(request: Request, milestone: Milestone, at: datetime, bound: dict[str, Any]) -> dict[str, Any]:
-    pieces = _pieces_with_forms(request, milestone, at, bound)
-    return {"pieces": pieces, "undoings": _judge_undoings(request.actor, milestone, [one[0] for one in pieces])}
+    rows = queries.pieces_of(milestone, request.actor)
+    form = bound.get("reviews_form")
+    if form is None and any(one.may_review for one in rows):
+        form = ReviewsForm(None, rows=rows, refused=bound.get("review_form"))
+    return {
+        "pieces": [(one, reviewers.get(one.evidence.pk), one.evidence.pk in own) for one in rows],
+        "reviews_form": form,
+        "in_review": {one.piece.pk for one in form.cards} if form else (),
+        "undoings": _judge_undoings(request.actor, milestone, rows),
+    }
 
 
 def _judge_undoings(actor: Actor, milestone: Milestone, rows: list[queries.PieceRow]) -> dict[int, Decision]:
@@ -305,23 +329,9 @@ def _name_reporters(request: Request, row: queries.LeafRow) -> list[str]:
     return list(dict.fromkeys(party.name for party in row.answerers)) or [_("the coordination")]
 
 
-def _review_form(row: queries.PieceRow, bound: dict[str, Any]) -> ReviewForm | None:
-    if not row.may_review:
-        return None
-    form: ReviewForm | None = bound.get("review_form")
-    is_back = form is not None and row.evidence == bound["reviewed"]
-    return form if is_back else ReviewForm(prefix=row.evidence.public_id, file=row.evidence.file)
-
-
 def _status_to_confirm(row: queries.LeafRow) -> str:
     """Return the status that stands without anybody having reported it: the document's, else the initial one."""
     if row.is_confirmed:
         return ""
     stated = row.milestone.stated
     return stated if stated in Status.values else Status.NOT_STARTED
-
-
-def _report_message(is_claim: bool) -> str:
-    if is_claim:
-        return _("Reported. It will be verified when somebody else accepts one item of evidence of each kind.")
-    return _("The report is saved, with your role and the date.")

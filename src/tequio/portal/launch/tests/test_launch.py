@@ -359,11 +359,11 @@ def test_an_unknown_day_makes_nothing_late_and_is_asked_with_the_evidence(world,
 
     world.client.force_login(world.liaison.user)
     form = html.fromstring(world.client.get(done.get_absolute_url()).text).get_element_by_id("hand-in")
-    sent = {name: value or "" for name, value in form.fields.items() if name.startswith("evidence-")}
-    sent |= {"evidence-kind": "link", "evidence-url": "https://nl.example/c", "evidence-title": "Cartelera"}
+    sent = {name: value or "" for name, value in form.fields.items() if name.startswith("report-")}
+    sent |= {"report-url": "https://nl.example/c"}
     for day, status in (("", 422), ("2032-02-20", 422), ("2023-02-20", 302)):
-        assert "evidence-happened_on" in sent
-        assert world.client.post(form.action, sent | {"evidence-happened_on": day}).status_code == status
+        assert "report-happened_on" in sent
+        assert world.client.post(form.action, sent | {"report-happened_on": day}).status_code == status
     tracking.review_evidence(evidence=done.evidence.get(), decision="accepted", **world.by)
 
     assert verdicts_of([done.commitment], at=at)[done.commitment_id].code == "kept"
