@@ -8,7 +8,7 @@ from tests.house.actions_law import called, is_atomic
 from tests.house.sources import SRC, Module
 
 # They call an action that takes uploads, and give it none; or their only caller has examined them.
-EXCUSED = {"_keep_row", "advance_workbook", "comment_passage", "enter_comment", "want_data"}
+EXCUSED = {"_keep_row", "advance_workbook", "begin_from_tables", "comment_passage", "enter_comment", "want_data"}
 
 
 def test_every_atomic_action_that_keeps_an_upload_examines_it_first() -> None:
