@@ -100,7 +100,7 @@ def check_participation(today: date) -> None:
     }
     days = sorted(one.starts_at.date() for one in Session.objects.all())
     assert days[-2] < today < days[-1]
-    assert Act.objects.count() == 2
+    assert sorted(one.is_public for one in Act.objects.all()) == [False, True, True]
     rest = Jurisdiction.objects.get(slug=DEMO_TOWN).holidays
     assert f"{today.year}-09-16" in rest
     assert all(one.weekday() < 5 and str(one) not in rest for one in [*days, forum.on])

@@ -313,7 +313,7 @@ def anybody_reads_it(page: Page) -> None:
     assert [n for n, one in enumerate(stated, 1) if "De carácter informativo" in one] == [2, 6, 7, 8]
     # The institute counts once with its substitute, guests never, and the Congress only once hers is accredited.
     assert re.findall(r"a favor, (\d+); en contra, 0", said) == ["7"] * 6 + ["8"]
-    assert said.count("(Comité de Participación Ciudadana), con carácter de persona invitada") == 4
+    assert said.count("del Comité de Participación Ciudadana, con carácter de persona invitada") == 4
     quorum = page.locator(".act table").first.locator("tbody th").all_text_contents()
     assert quorum == [one for one in SEATS if one not in ABSENT]
     assert "quórum legal y se abrió la sesión a las 10:00 horas" in said

@@ -18,6 +18,7 @@ from django.core.signals import request_finished, request_started
 from playwright.sync_api import Browser, BrowserContext, Page, expect
 
 from tequio.forum.floor import actions, verdict
+from tequio.forum.floor.actions import note_arrival
 from tequio.forum.floor.queries import read_floor
 from tequio.forum.models import Holder
 from tequio.forum.sessions.models import Session
@@ -160,6 +161,31 @@ def make_case(dice: Any) -> tuple[list[Any], list[list[str]]]:
     found = verdict.follow_moves(moves).reckon(rules, points)
     told = {"rules": rules.as_json(), "people": people, "items": [{"id": 2, "parent": 1}], "log": log}
     return [told, points[0]], [list(found.filled), list(found.counted), list(found.voters)]
+
+
+def test_without_a_line_the_vote_on_a_nomination_accredits_as_the_site_will(
+    board: SimpleNamespace, chromium: Browser, line: Line, tmp_path: Path
+) -> None:
+    session = worlds_floor.opened(board, AT)
+    by = worlds_floor.noting(board, session, AT)
+    substitute = Holder.objects.create(seat=board.seats[8], capacity="substitute", title="Suplente del noveno")
+    session.items.filter(kind="roll").update(matter=substitute.urn)
+    note_arrival(holder=substitute, **by)
+    context, page = start_browser(chromium, tmp_path, cookies_of(board.keeper), line.url + session.address("console"))
+    wait_for(page, "#line", "Todo guardado")
+    line.is_cut = True
+    wait_for(page, "#line", "Sin conexión")
+    press(page, "#form-now [value=item]")
+    press(page, "#form-now [value=unanimity]")
+    wait_for(page, "#quorum", "8 de 9")
+    assert not session.votes.exists()
+
+    line.is_cut = False
+
+    wait_for(page, "#line", "Todo guardado")
+    assert "8 de 9" in page.inner_text("#quorum")
+    assert session.log.get(kind="accreditation").holder == substitute
+    context.close()
 
 
 def test_two_secretaries_close_one_vote_and_it_counts_once(board: SimpleNamespace, visit: Visit) -> None:

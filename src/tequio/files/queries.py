@@ -35,12 +35,13 @@ from tequio.files.screening.scans import find_scans
 from tequio.files.sniff import BY_MEDIA_TYPE, KINDS, names
 from tequio.files.storage import send_ahead as send_ahead
 from tequio.files.storage import send_bytes_ahead as send_bytes_ahead
-from tequio.files.vocab import Cause
+from tequio.files.vocab import Cause, Consent
 from tequio.kit.actor import Actor
 from tequio.kit.cache import is_empty
 from tequio.kit.crawl import Brought
 from tequio.kit.slot import Slot
 from tequio.record.queries.beside import PublicFile
+from tequio.web.returning import PictureStore
 
 
 @dataclass(frozen=True)
@@ -341,3 +342,13 @@ def _ask_slot(slot: Slot[[Collection[int], Actor], Collection[int]], pks: Iterab
         if not left:
             break
     return asked - left
+
+
+def open_picture_store(owner: str, actor: Actor | None) -> PictureStore:
+    """Return the pictures of an owner's texts as whoever writes them reaches them, with those that are held."""
+    return PictureStore(
+        owner,
+        Consent.choices,
+        lambda text: find_pictures(owner, text, is_public=False),
+        lambda ticket: find_held_upload(ticket, actor) if actor else None,
+    )

@@ -95,6 +95,12 @@ def describe_runs(runs: Iterable[Run]) -> list[dict[str, Any]]:
     ]
 
 
+def describe_passage(passage: Passage) -> list[dict[str, Any]]:
+    """Return the blocks of a passage as data for another template than ours."""
+    above = [Heading("", level) for level in range(1, passage.level + 1)]
+    return list(_group_photos(list(_list_blocks(Paper("", "", "", blocks=(*above, passage))))[len(above) :]))
+
+
 def _describe_run(run: Run) -> dict[str, Any]:
     shape = {"bold": run.bold, "italic": run.italic, "shift": run.shift}
     return {"text": run.text, **shape, "note": describe_runs(run.footnote)}

@@ -8,39 +8,31 @@ from typing import Any
 
 from django import forms
 from django.conf import settings
-from django.core import signing
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.utils import translation
 from django.utils.text import Truncator
-from django.utils.translation import gettext, pgettext_lazy
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.evidence.vocab import EvidenceKind
 from tequio.files import queries as files
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Consent, Licence
 from tequio.kit.actor import Actor
-from tequio.paper.package import MOST_BYTES, Unreadable
-from tequio.paper.passages import Returned, read_passages
-from tequio.paper.richtext import PictureLine
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Publicity
 from tequio.plans.models import Milestone
 from tequio.reports import exports
-from tequio.reports.imports import Change
 from tequio.reports.models import Draft, Edition, Report
 from tequio.reports.queries import arranging
 from tequio.reports.queries.documents import find_photos, mark_draft
 from tequio.reports.queries.passages import Chapter, list_chapters, mark_figures, mark_text, read_words
 from tequio.reports.queries.reports import all_reports, offer_milestones, offer_own_subjects, written_by
-from tequio.reports.queries.showing import show_change
 from tequio.reports.vocab import ABOUT, LONGEST_LINE, MOST_PHOTOS, Kind
 from tequio.tracking.vocab import NO_MILESTONE
 from tequio.web.downloads import TYPES
-from tequio.web.editor import PICTURE_LACKS, NewPicture, PictureField, RichTextarea
+from tequio.web.editor import PictureField, RichTextarea
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.forms import RefusableForm, reason_field
-
-_LEFT_OUT = "left-out"
+from tequio.web.returning import Change, ChangesForm, EditedFileForm
 
 
 def _offer_things(things: Sequence[Any]) -> list[Any]:
@@ -236,103 +228,22 @@ class PublishForm(RefusableForm):
             self.fields["reason"] = reason_field()
 
 
-class FileForm(RefusableForm):
+class FileForm(EditedFileForm):
     """A report that was worked on in Word or LibreOffice."""
 
-    file = forms.FileField(
-        label=_("The file"),
-        help_text=_("Word (.docx) or OpenDocument (.odt), up to 20 MB. It is read here and not kept."),
-        widget=forms.FileInput(attrs={"accept": ".docx,.odt"}),
-    )
 
-    def clean_file(self) -> Returned:
-        """Return what it holds."""
-        sent = self.cleaned_data["file"]
-        if sent.size > MOST_BYTES:
-            raise forms.ValidationError(_("The file has more than 20 MB. Save a copy without its pictures."))
-        try:
-            return read_passages(sent.read(), translation, is_rich=True)
-        except Unreadable as error:
-            raise forms.ValidationError(gettext(error.reason)) from error
-
-
-class TakeForm(RefusableForm):
-    """Which of a file's passages are taken. The page carries them, so that the file is kept nowhere.
-
-    Its new pictures are held for a day, and each is asked about as one that is uploaded.
-    """
-
-    found = forms.CharField(
-        widget=forms.HiddenInput, error_messages={"required": _("What was read is lost. Upload the file again.")}
-    )
+class TakeForm(ChangesForm):
+    """Which of a file's passages go into a report."""
 
     def __init__(
         self, data: Any, *, report: Report, changes: Sequence[Change] = (), actor: Actor | None = None
     ) -> None:
-        salt = f"reports {report.public_id}"
-        if data is not None:
-            try:
-                changes = [Change(*one) for one in signing.loads(data.get("found", ""), salt=salt)]
-            except signing.BadSignature:
-                data = {}  # so it lacks what was found
-        super().__init__(data, initial={"found": signing.dumps(list(changes), salt=salt, compress=True)})
-        self.report, self.changes, self.actor = report, changes, actor
-        for number, one in enumerate(changes):
-            label = _("Use the file's text for “%(heading)s”") % {"heading": one.heading}
-            is_safe = bool(one.brought) and not one.is_crossed
-            self.fields[f"take-{number}"] = forms.BooleanField(label=label, initial=is_safe, required=False)
-            for place, line in enumerate(one.new_pictures):
-                self._ask_about(f"picture-{number}-{place}", line)
-
-    def _ask_about(self, name: str, line: PictureLine) -> None:
-        answers = [*Consent.choices, (_LEFT_OUT, _("Leave this picture out"))]
-        asked = {
-            "text": forms.CharField(label=_("What it shows: its caption"), initial=line.text),
-            "credit": forms.CharField(label=_("Its credit, as in “Photo: Municipal Archive”"), initial=line.credit),
-            "consent": forms.ChoiceField(label=_("The people in it"), choices=answers, widget=forms.RadioSelect),
-            "checked": forms.BooleanField(
-                label=_("It shows no personal data, such as a CURP, a voter's card or a private signature")
-            ),
-        }
-        for part, field in asked.items():
-            field.required, field.is_needed = False, True  # type: ignore[attr-defined]
-            self.fields[f"{name}-{part}"] = field
-
-    def clean(self) -> dict[str, Any]:
-        """Add the new `pictures` of what is ticked, by their references; None for one that is left out."""
-        pictures: dict[str, NewPicture | None] = {}
-        for number, one in enumerate(self.changes):
-            for place, line in enumerate(one.new_pictures if self.cleaned_data[f"take-{number}"] else ()):
-                picture = self._read_picture(f"picture-{number}-{place}", one.tickets[line.reference])
-                pictures[line.reference] = picture or pictures.get(line.reference)
-        return self.cleaned_data | {"pictures": pictures}
-
-    def _read_picture(self, name: str, ticket: str) -> NewPicture | None:
-        said = {part: self.cleaned_data.get(f"{name}-{part}", "") for part in PICTURE_LACKS}
-        if said["consent"] == _LEFT_OUT:
-            return None
-        for part in [part for part in said if not said[part]]:
-            self.add_error(f"{name}-{part}", PICTURE_LACKS[part])
-        if not (upload := self.actor and files.find_held_upload(ticket, self.actor)):
-            raise forms.ValidationError(_("What was read is lost. Upload the file again."))
-        return NewPicture(upload, said["text"], said["credit"], said["consent"], is_checked=True)
-
-    @property
-    def rows(self) -> list[dict[str, Any]]:
-        """Each change as it is shown, with its box and the fields of each new picture."""
-        rows = []
-        for number, one in enumerate(self.changes):
-            names = [f"picture-{number}-{place}" for place in range(len(one.new_pictures))]
-            asked = [[self[f"{name}-{part}"] for part in PICTURE_LACKS] for name in names]
-            shown = show_change(self.report.urn, one.now, one.brought, one.new_pictures, number)
-            rows.append({"change": one, "box": self[f"take-{number}"], "pictures": asked, **shown})
-        return rows
+        super().__init__(data, store=files.open_picture_store(report.urn, actor), changes=changes)
 
     @property
     def arguments(self) -> dict[str, Any]:
         """The passages that were ticked, each with the wording that it replaces and the stamp of its file."""
-        ticked = (one for number, one in enumerate(self.changes) if self.cleaned_data[f"take-{number}"])
-        passages = {one.key: (one.brought, mark_text(one.now), one.stamp) for one in ticked}
+        passages = {one.key: (one.brought, mark_text(one.now), one.stamp) for one in self.ticked}
         return {"passages": passages, "pictures": self.cleaned_data["pictures"]}
 
 

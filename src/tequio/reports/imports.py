@@ -2,57 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Mapping
-from dataclasses import dataclass, field
-from typing import NamedTuple
-
 from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
 from tequio.kit.policy import Refused
 from tequio.paper.passages import Returned
-from tequio.paper.richtext import PictureLine, is_same_text, list_pictures
+from tequio.paper.richtext import is_same_text
 from tequio.reports.models import Draft
 from tequio.reports.queries.documents import mark_stamp, write_document
 from tequio.reports.queries.passages import find_writable, mark_text, read_words
-from tequio.reports.vocab import MOST_BROUGHT_PICTURES
-
-
-class Change(NamedTuple):
-    """A passage that the file words otherwise; `is_crossed` if somebody changed it on the site too, meanwhile.
-
-    `stamp` is that of the data in the file; with `tickets`, its new pictures are taken back from where they are held.
-    """
-
-    key: str
-    heading: str
-    now: str
-    brought: str
-    is_crossed: bool
-    stamp: str
-    tickets: Mapping[str, str] = {}
-
-    @property
-    def new_pictures(self) -> list[PictureLine]:
-        """Those that the file brings in it, each once."""
-        return list(
-            {one.reference: one for one in list_pictures(self.brought) if one.reference in self.tickets}.values()
-        )
-
-
-@dataclass(frozen=True)
-class Brought:
-    """What a file would change, and what is not taken.
-
-    `strays` are passages whose chapter is gone; `lost` the headings of those that it lacks; `notes`
-    what a passage cannot hold, and whether its data are older; `pictures` the bytes of the new ones in the changes.
-    """
-
-    changes: list[Change]
-    strays: list[str]
-    lost: list[str]
-    notes: tuple[str, ...]
-    pictures: dict[str, bytes] = field(default_factory=dict, repr=False)
+from tequio.web.returning import Brought, Change, find_new_pictures
 
 
 def compare_passages(draft: Draft, returned: Returned) -> Brought:
@@ -76,13 +35,4 @@ def compare_passages(draft: Draft, returned: Returned) -> Brought:
     notes = returned.notes
     if changes and stamp != mark_stamp(write_document(draft)):
         notes += (_("This file has older data than the draft. Text that may depend on a figure will be marked."),)
-    return Brought(changes, list(filter(None, strays)), lost, notes, _find_new_pictures(changes, returned))
-
-
-def _find_new_pictures(changes: list[Change], returned: Returned) -> dict[str, bytes]:
-    named = (line.reference for one in changes for line in list_pictures(one.brought))
-    found = {name: returned.pictures[name] for name in named if name in returned.pictures}
-    if len(found) > MOST_BROUGHT_PICTURES:
-        said = _("The file has %(n)s new pictures. Bring at most %(most)s at a time.")
-        raise Refused("file", said % {"n": len(found), "most": MOST_BROUGHT_PICTURES})
-    return found
+    return Brought(changes, list(filter(None, strays)), lost, notes, find_new_pictures(changes, returned))

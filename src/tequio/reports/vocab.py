@@ -12,7 +12,6 @@ from django.utils.translation import gettext_lazy as _
 PART_CODE = "reports"
 LONGEST_LINE, LONGEST_PASSAGE, MOST_CHAPTERS = 300, 20_000, 40
 MOST_REMEMBERED = 30  # earlier wordings of a passage, by which a file that is older than they is known as untouched
-MOST_BROUGHT_PICTURES = 30  # new ones in a file that comes back
 MOST_OUTSIDE = 10  # changes outside people's words that a returned file is told of
 MOST_CARDS = 3  # reports on the page of a plan or of a commitment
 FIRST_FIGURES = 3  # that open a report

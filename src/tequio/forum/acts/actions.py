@@ -11,9 +11,9 @@ from django.core.files.uploadedfile import UploadedFile
 from django.db import transaction
 from django.utils.translation import gettext_lazy as _
 
-from tequio.files.actions import forget_file, keep_file
+from tequio.files.actions import forget_file, keep_file, keep_picture
 from tequio.files.models import File
-from tequio.files.queries import examine_first
+from tequio.files.queries import examine_first, find_pictures
 from tequio.files.vocab import Licence
 from tequio.formalities.correspondence import actions as correspondence
 from tequio.formalities.signing import actions as signing
@@ -21,7 +21,16 @@ from tequio.formalities.signing.models import Instrument
 from tequio.forum.acts import events, policies, queries
 from tequio.forum.acts.models import Act, Addendum
 from tequio.forum.acts.papers import addenda, assembly, printing, sheet
-from tequio.forum.acts.vocab import LONGEST_PLACE, NOBODY, OWN_PLACES, SOMEBODY_ELSE, WHY_NOT, ActKind
+from tequio.forum.acts.vocab import (
+    CLOSING,
+    LONGEST_PLACE,
+    NOBODY,
+    OWN_PLACES,
+    PLAIN_PLACES,
+    SOMEBODY_ELSE,
+    WHY_NOT,
+    ActKind,
+)
 from tequio.forum.floor.queries import read_floor
 from tequio.forum.sessions.models import Session
 from tequio.kit.actor import SYSTEM, Actor
@@ -31,9 +40,12 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import length, tidy
 from tequio.kit.versions import read_versions
+from tequio.paper.richtext import PictureLine, list_pictures, replace_pictures
 from tequio.record.actions import audit, record
+from tequio.web.editor import NewPicture
 
 
+@examine_first
 @transaction.atomic
 def write_act(
     *,
@@ -41,15 +53,27 @@ def write_act(
     words: Mapping[str, str],
     revision: int | None = None,
     knows_approval: bool = False,
+    picture: NewPicture | None = None,
+    picture_in: str = CLOSING,
+    pictures: Mapping[str, NewPicture | None] | None = None,
     actor: Actor,
     at: datetime,
 ) -> Act:
     """Write in some free places of a draft: opening, closing, legal_basis, or the public id of an item.
 
+    All but the legal basis are in the notation of `paper/richtext.py`; a new `picture` goes into one of them.
+    Of the `pictures` that come with a file, by the references that the words have for them, each is kept or left out.
     Raises Refused if somebody else saved since `revision`, or if it was approved and whoever writes was not told.
     """
     act = _lock_act(session)
     require(policies.can_write_act(actor, act))
+    if picture:
+        text = {**act.words, **words}.get(picture_in, "")
+        words = {**words, picture_in: picture.insert(text, _keep_picture(act, picture, actor, at).reference)}
+    if pictures:
+        lines = {name: one and _keep_picture(act, one, actor, at) for name, one in pictures.items()}
+        words = {place: replace_pictures(text, lines) for place, text in words.items()}
+    _check_pictures(act, words)
     new = {place: text for place, text in (act.words | _take_words(act.session, words)).items() if text}
     if new == act.words:
         return act
@@ -155,6 +179,8 @@ def _assemble_final(act: Act) -> assembly.Draft:
     draft = assembly.assemble_act(act)
     if act.kind == ActKind.ACT and not draft.approval.is_given:
         raise Refused(None, WHY_NOT[draft.approval.standing])
+    if any(one.is_private for one in draft.pictures.values()):
+        raise Refused(None, _("A picture of the minutes is private. Decide that it may be published, or take it out."))
     return draft
 
 
@@ -226,6 +252,20 @@ def _lock_act(session: Session) -> Act:
 
 def _name_act(act: Act) -> dict[str, Any]:
     return {"tenant": act.jurisdiction.urn, "subject": act.urn}
+
+
+def _keep_picture(act: Act, picture: NewPicture, actor: Actor, at: datetime) -> PictureLine:
+    file = keep_picture(picture=picture, owner=act.urn, tenant=act.jurisdiction.urn, actor=actor, at=at)
+    return PictureLine(picture.text, file.public_id, picture.credit)
+
+
+def _check_pictures(act: Act, words: Mapping[str, str]) -> None:
+    for place, text in words.items():
+        if place not in PLAIN_PLACES and text != act.words.get(place):
+            kept = find_pictures(act.urn, text, is_public=False)
+            if strange := [one.text for one in list_pictures(text) if one.reference not in kept]:
+                said = _("The picture “%(title)s” is not one of these minutes. Delete its line, and add it again.")
+                raise Refused(place, said % {"title": strange[0]})
 
 
 def _check_officers(act: Act, officers: Mapping[str, str], came: Collection[str]) -> dict[str, str]:

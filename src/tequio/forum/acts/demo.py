@@ -82,6 +82,9 @@ class Retelling:
             attendee, axis = self.session.attendees.get(key=said["by"]), self.plan.commitments.get(title=said["about"])
             floor.keep_intervention(attendee=attendee, text=said["text"], about=axis.urn, **self.noting)
         vote = self.approve(**told["vote"]) if "vote" in told else None
+        if tied := told.get("tie"):
+            opened = floor.open_vote(question=tied["question"], method="totals", **self.noting)
+            floor.close_vote(vote=Vote.objects.get(steps=opened), totals=tied["totals"], **self.noting)
         if seat := told.get("accredits"):
             floor.accredit_substitute(holder=self.find_holder(seat, "substitute"), vote=vote, **self.noting)
         if "agreement" in told:
@@ -113,6 +116,12 @@ class Retelling:
                 **self.who,
             )
 
+    def leave_draft(self) -> None:
+        """Write the narrative of some points, and close without a vote on the act."""
+        words = {self.items[point].public_id: "\n".join(lines) for point, lines in self.told["draft"].items()}
+        actions.write_act(words=words, **self.by)
+        floor.close_session(**self.by)
+
     def approve(self, **said: Any) -> Vote | None:
         """Approve something by unanimity."""
         vote = floor.open_vote(method="unanimity", **said, **self.noting).vote
@@ -130,13 +139,16 @@ class Retelling:
 
 
 def tell_session(plan: ActionPlan, told: Told, who: Told) -> None:
-    """Write down a session that took place, and publish its act."""
+    """Write down a session that took place, and publish its act, unless that stays a `draft`."""
     retelling = Retelling(plan, told, who)
     retelling.write_agenda()
     retelling.call_roll()
     for point in told["course"]:
         retelling.take_point(point)
-    retelling.sign_act()
+    if "draft" in told:
+        retelling.leave_draft()
+    else:
+        retelling.sign_act()
 
 
 TELLERS = {"held_session": tell_session}

@@ -7,9 +7,12 @@ from typing import Any
 
 from django import forms
 from django.utils.html import escape
+from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext, pgettext_lazy
 
+from tequio.files.queries import open_picture_store
+from tequio.files.vocab import CREDIT_LENGTH, Consent
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers.grounds import find_grounds
 from tequio.forum.acts.papers.officers import find_officers, list_presidents
@@ -31,13 +34,22 @@ from tequio.forum.floor.models import Attendee
 from tequio.forum.floor.queries import Floor
 from tequio.forum.sessions.models import Item
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE
+from tequio.kit.actor import Actor
 from tequio.kit.text import tidy
+from tequio.web.editor import PictureField, RichTextarea
 from tequio.web.forms import RefusableForm, reason_field
+from tequio.web.returning import Change, ChangesForm
 
 
 def _make_box(label: Any, help_text: Any = "", rows: int = 3, *, required: bool = False) -> forms.CharField:
     widget = forms.Textarea(attrs={"rows": rows})
     return forms.CharField(label=label, help_text=help_text, required=required, max_length=LONGEST_PLACE, widget=widget)
+
+
+def _ask_narrative(label: Any, help_text: Any = "") -> forms.CharField:
+    field = _make_box(label, help_text)
+    field.widget = RichTextarea(field.widget.attrs)
+    return field
 
 
 def _ask_basis(label: Any, found: str) -> forms.CharField:
@@ -77,11 +89,11 @@ class WordsForm(RefusableForm):
         """Return the field of each place."""
         del act
         return {
-            OPENING: _make_box(
+            OPENING: _ask_narrative(
                 _("Opening words"), _("Such as a welcome. The date, time and quorum are already included.")
             ),
-            **{one.public_id: _make_box(begin_sentence(one.cite), escape(one.text), 2) for one in items},
-            CLOSING: _make_box(_("Closing remarks")),
+            **{one.public_id: _ask_narrative(begin_sentence(one.cite), escape(one.text)) for one in items},
+            CLOSING: _ask_narrative(_("Closing remarks")),
             LEGAL_BASIS: _ask_legal_basis(),
         }
 
@@ -126,6 +138,43 @@ class GroundsForm(WordsForm):
                 required=False,
             )
         return places
+
+
+class PictureForm(RefusableForm):
+    """A picture for the narrative of a draft."""
+
+    picture_in = forms.ChoiceField(label=_("Where it goes"), help_text=_("It is put below what is written there."))
+    picture = PictureField(consents=Consent.choices)
+
+    def __init__(self, data: Any, files: Any, *, act: Act, items: Sequence[Item], is_approved: bool) -> None:
+        super().__init__(data, files, initial={"picture": {"credit": act.session.body.name[:CREDIT_LENGTH]}})
+        points = [(one.public_id, Truncator(f"{begin_sentence(one.cite)}. {one.text}").words(14)) for one in items]
+        places = [(OPENING, _("Opening words")), *points, (CLOSING, _("Closing remarks"))]
+        self.fields["picture_in"].choices = places  # type: ignore[attr-defined]
+        self.fields["picture"].required = True
+        if is_approved:
+            self.fields["knows_approval"] = ask_knows_approval()
+
+
+class NarrativeChangesForm(ChangesForm):
+    """Which of a file's passages go into a draft."""
+
+    def __init__(self, data: Any, *, act: Act, actor: Actor, is_approved: bool, changes: Sequence[Change] = ()) -> None:
+        super().__init__(data, store=open_picture_store(act.urn, actor), changes=changes)
+        if is_approved and self.changes:
+            self.fields["knows_approval"] = ask_knows_approval()
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """What was ticked, and the revision with which it was compared."""
+        revision = next((int(one.stamp) for one in self.changes), None)
+        words, knows = {one.key: one.brought for one in self.ticked}, self.cleaned_data.get("knows_approval", False)
+        return {
+            "words": words,
+            "revision": revision,
+            "knows_approval": knows,
+            "pictures": self.cleaned_data["pictures"],
+        }
 
 
 class SheetForm(RefusableForm):

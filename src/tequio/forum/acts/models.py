@@ -45,6 +45,8 @@ class Act(Frozen):
     # What stands in its free places; and by the key of an attendee, whether they sign, where the keeper said otherwise.
     words = models.JSONField(default=dict, blank=True)
     sheet = models.JSONField(default=dict, blank=True)
+    # Whether its narrative is kept in the notation of `paper/richtext.py`; `find_act` hands out every draft so.
+    is_rich = models.BooleanField(default=False)
     # What the keeper said of who presided and who was secretary: `papers/officers.py` reads it.
     officers = models.JSONField(default=dict, blank=True)
     # Counts the changes of its words, so that nobody undoes one without seeing it.

@@ -42,6 +42,7 @@ def fill() -> None:
     files.visibility.add(queries.show_originals)
     files.originals.add(queries.keep_originals)
     files.judges.add(queries.keep_originals)
+    files.illustrated.add(queries.describe_illustrated)
     files.uses.add(_find_uses)
     signing.keepers.add(queries.keeps_sheet)
     signing.stakes.add(tell_stake)

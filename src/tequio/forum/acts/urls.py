@@ -5,7 +5,7 @@ from __future__ import annotations
 from django.urls import re_path
 
 from tequio.forum.acts.lists import ACTS
-from tequio.forum.acts.views import reading, writing
+from tequio.forum.acts.views import editing, reading, writing
 from tequio.kit.ids import PUBLIC_ID
 from tequio.web.views.lists import addresses_of
 
@@ -21,6 +21,10 @@ urlpatterns = [
     re_path(rf"{_ONE}/con-anexos\.pdf$", reading.download_bound, name="act_bound"),
     re_path(rf"{_ONE}/lectura/$", reading.show_aloud, name="act_reading"),
     re_path(rf"{_ONE}/redactar/$", writing.write_act, name="write_act"),
+    re_path(rf"{_ONE}\.docx$", editing.download_docx, name="act_docx"),
+    re_path(rf"{_ONE}/subir-texto/$", editing.bring_docx, name="bring_act"),
+    re_path(rf"{_ONE}/subir-texto/tomar/$", editing.take_narrative, name="take_act"),
+    re_path(rf"{_ONE}/imagen/$", editing.add_picture, name="act_picture"),
     re_path(rf"{_ONE}/fundamento/$", writing.write_grounds, name="act_grounds"),
     re_path(rf"{_ONE}/restaurar/$", writing.restore_act, name="restore_act"),
     re_path(rf"{_ONE}/hoja-de-firmas/$", writing.adjust_sheet, name="act_sheet"),

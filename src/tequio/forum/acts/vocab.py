@@ -43,10 +43,12 @@ OPENING, CLOSING, LEGAL_BASIS = "opening", "closing", "legal_basis"
 QUORUM_BASIS, VOTES_BASIS = "quorum_basis", "votes_basis"
 # The public ids of the papers that were approved and are not annexed, with blanks between them.
 UNANNEXED = "unannexed"
-OWN_PLACES = (OPENING, CLOSING, LEGAL_BASIS, QUORUM_BASIS, VOTES_BASIS, UNANNEXED)
+# Any other place is narrative, which may be shaped.
+PLAIN_PLACES = (LEGAL_BASIS, QUORUM_BASIS, VOTES_BASIS, UNANNEXED)
+OWN_PLACES = (OPENING, CLOSING, *PLAIN_PLACES)
 # Who presided or was secretary, in place of the key of an attendee: no key has these signs.
 NOBODY, SOMEBODY_ELSE = "(nobody)", "(other)"
 LONGEST_PLACE = 20_000
 # Names the shape of a frozen document: what reads one goes on reading every earlier shape.
-SHAPE = 1
+SHAPE = 2
 MOST_PACKAGES = 60  # for one visitor in an hour: a package is made anew each time, with what is public then

@@ -13,7 +13,9 @@ from tequio.plain.sentences import split_sentences
 _LONGEST_QUOTE = 600
 _RULES = {"Lineamientos": "los", "Estatutos": "los", "Reglas": "las", "Bases": "las", "Normas": "las", "Ley": "la"}
 _RULES |= dict.fromkeys(("Reglamento", "Estatuto", "Acuerdo", "Convenio", "Manual", "Decreto"), "el")
-_NOUNS = ARTICLES | POSTS | _RULES | dict.fromkeys(("órgano", "cargo", "documento"), "el")
+_POSTS = dict.fromkeys(("Facilitadora", "Encargada", "Regidora", "Síndica", "Diputada", "Magistrada"), "la")
+_POSTS |= dict.fromkeys(("Facilitador", "Encargado", "Regidor", "Síndico", "Diputado", "Magistrado"), "el")
+_NOUNS = ARTICLES | POSTS | _POSTS | _RULES | dict.fromkeys(("órgano", "cargo", "documento"), "el")
 
 
 def quote_sentences(text: str) -> str:
@@ -38,6 +40,13 @@ def word_body(name: str) -> str:
 def word_seat(label: str) -> str:
     """Return the same of a seat."""
     return label if _has_article(label) else _("seat “%(name)s”") % {"name": label}
+
+
+def word_post(title: str, institution: str) -> str:
+    """Return a post with its institution: joined by an article where that is known, or else in brackets."""
+    if not _has_article(institution):
+        return f"{title} ({institution})"
+    return f"{title} " + fill_wording(_("of the %(institution)s"), {"institution": institution}, "institution")
 
 
 def word_rules(title: str) -> str:

@@ -36,7 +36,7 @@ from tequio.tlog import verify
 from tests.archival import find_faults
 
 AT = datetime(2024, 6, 24, 16, 0, tzinfo=UTC)
-HOSTILE = '<script>alert(1)</script> #pagebreak() *no* $x$ {page} %(a)s 🙂 "fin"'
+HOSTILE = '<script>alert(1)</script> #pagebreak() _no_ $x$ {page} %(a)s 🙂 "fin"'
 pytestmark = pytest.mark.django_db
 
 

@@ -54,12 +54,13 @@ def test_it_names_who_presided_and_the_secretary_who_signs_it(board: Any) -> Non
     said = read_words(read_draft(session))
     assert "las personas integrantes del Secretariado Técnico Local para" in said
     assert "de la sesión que el Secretariado Técnico Local celebró" in said
-    assert "Presidió la sesión la Comisionada Presidenta (" in said
+    assert "Presidió la sesión la Comisionada Presidenta de" in said
+    assert "Comisionada Presidenta · Presidencia de la sesión" in said
     assert "No consta quién tuvo a su cargo la secretaría." in said
 
     Body.objects.update(secretary=board.world.liaison.office, name="Nosotras Abiertas")
     told = read_draft(session)
-    assert "secretaría la persona Representante 2 (Secretaría de Cultura)." in read_words(told)
+    assert "secretaría la persona Representante 2 de la Secretaría de Cultura." in read_words(told)
     assert "integrantes del órgano «Nosotras Abiertas» para" in read_words(told)
     assert len(told["signatories"]) == 7
 

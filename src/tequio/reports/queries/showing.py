@@ -3,15 +3,13 @@
 from __future__ import annotations
 
 from base64 import b64encode
-from collections.abc import Mapping, Sequence
+from collections.abc import Mapping
 from typing import Any
 
 from django.utils.safestring import SafeString
-from django.utils.translation import gettext as _
 
-from tequio.files import queries as files
 from tequio.files.models import File
-from tequio.paper.richtext import PictureLine, Run, escape_text, parse_picture
+from tequio.paper.richtext import Run, escape_text
 from tequio.reports.queries.documents import Document, find_photos
 from tequio.reports.queries.linking import shape_links
 from tequio.reports.queries.shaping import find_own_pictures
@@ -27,19 +25,6 @@ def show_parts(document: Document) -> list[dict[str, Any]]:
         passage = render_text(words, pictures=pictures, depth=depth, notes=notes)
         shown.append(part | {"depth": depth, "passage": passage, "blocks": _show_blocks(part, photos)})
     return shown
-
-
-def show_change(owner: str, now: str, brought: str, new: Sequence[PictureLine], number: int) -> dict[str, SafeString]:
-    """Return a passage as it is and as a file has it; a picture that is not kept yet is named by its place."""
-    said = _("New picture %(n)s")
-    names = {one.reference: f"*[{said % {'n': n}}]*" for n, one in enumerate(new, 1)}
-    lines = ((line, parse_picture(line)) for line in brought.split("\n"))
-    brought = "\n".join(names.get(picture.reference, line) if picture else line for line, picture in lines)
-    pictures = files.find_pictures(owner, f"{now}\n{brought}", is_public=False)
-    return {
-        side: render_text(text, pictures=pictures, depth=3, notes=Notes(f"{side}{number}"))
-        for side, text in (("now", now), ("brought", brought))
-    }
 
 
 def _show_blocks(part: Mapping[str, Any], photos: Mapping[str, File]) -> list[dict[str, Any]]:

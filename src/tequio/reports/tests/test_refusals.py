@@ -68,7 +68,7 @@ def test_new_data_are_asked_by_its_writers_and_of_what_is_still_public(small, dr
 
 
 def test_a_file_that_comes_back_is_too_large(monkeypatch):
-    monkeypatch.setattr(forms, "MOST_BYTES", 4)
+    monkeypatch.setattr("tequio.web.returning.MOST_BYTES", 4)
     form = forms.FileForm({}, {"file": SimpleUploadedFile("informe.docx", b"12345")})
     assert "20 MB" in form.errors["file"][0]
 

@@ -6,7 +6,6 @@ from functools import partial
 from typing import Any
 
 from django.contrib.auth.decorators import login_required
-from django.core.files.uploadedfile import SimpleUploadedFile
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
@@ -16,13 +15,12 @@ from tequio.files.actions import hold_upload
 from tequio.kit.clock import now
 from tequio.people.queries import Request
 from tequio.reports import actions, exports, forms
-from tequio.reports.imports import Brought, Change, compare_passages
+from tequio.reports.imports import compare_passages
 from tequio.reports.views.finding import back_to_draft, find_own_report
 from tequio.web.forms import posted
 from tequio.web.page import page
+from tequio.web.returning import hold_pictures
 from tequio.web.views.forms import answer_form
-
-_ENDINGS = {b"\x89": "png", b"R": "webp"}  # by their first byte; whoever keeps one examines it
 
 
 @login_required
@@ -37,19 +35,11 @@ def bring_file(request: Request, public_id: str) -> HttpResponse:
         with form.showing_refusals():
             brought = compare_passages(report.draft, returned := form.cleaned_data["file"])
             told |= {"report": report, "brought": brought, "outside": exports.find_outside(report.draft, returned)}
-            taking = forms.TakeForm(None, report=report, changes=_hold_pictures(request, brought))
+            hold = partial(hold_upload, tenant=request.jurisdiction.urn, actor=request.actor, at=now())
+            taking = forms.TakeForm(None, report=report, changes=hold_pictures(brought, hold))
             return page(request, "reports/brought.html", **told, form=taking)
     lede = _("Upload the file that you downloaded here and worked on. You will see what changes before it is saved.")
     return page(request, "web/form.html", **told, form=form, lede=lede, button=_("Read the file"))
-
-
-def _hold_pictures(request: Request, brought: Brought) -> list[Change]:
-    """Return the changes of a file, with the tickets of its new pictures."""
-    tickets = {}
-    for name, image in brought.pictures.items():
-        upload = SimpleUploadedFile(f"imagen.{_ENDINGS.get(image[:1], 'jpg')}", image)
-        tickets[name] = hold_upload(upload=upload, tenant=request.jurisdiction.urn, actor=request.actor, at=now())
-    return [one._replace(tickets=tickets) for one in brought.changes]
 
 
 @login_required

@@ -27,6 +27,9 @@
 #show heading.where(level: 2): set text(size: 13.5pt, fill: accent)
 #show heading.where(level: 3): set text(size: 11pt)
 #show heading.where(level: 4): set text(size: 10.5pt, font: sans, fill: faint)
+#set footnote.entry(separator: line(length: 25%, stroke: 0.5pt + line-colour), indent: 0pt)
+// An address is of no language: where it breaks at a hyphen, Spanish would repeat that on the next line.
+#show regex("https?://\\S+"): set text(lang: "zxx", region: none)
 #show heading: set block(above: 1.5em, below: 0.8em, sticky: true)
 #set table(stroke: (x, y) => (bottom: 0.5pt + line-colour, top: if y == 0 { 0.8pt + ink }), inset: (x: 4pt, y: 5pt), align: left + top)
 #show table: set text(font: sans, size: 9.5pt)
@@ -55,6 +58,19 @@
   ..block.rows.map(row => (..row.map(cell => table.cell(breakable: false, cell)), table.cell(breakable: false, v(1.35cm)))).flatten(),
 )
 
+// What people wrote: `typeset.describe_passage`.
+#let words(value) = if type(value) == dictionary { shaped(value.shaped, colour: accent) } else { value }
+#let photo(one) = block(above: 1.3em, below: 1.3em, breakable: false, width: 100%, figure(
+  image(bytes(one.svg), format: "svg", alt: one.alt, width: calc.min(13cm, 8.5cm * one.ratio)), numbering: none,
+  caption: text(font: sans, size: 9pt, { one.caption; if one.credit != "" { linebreak(); text(fill: faint, one.credit) } }),
+))
+#let narrative(parts) = for part in parts {
+  if part.kind == "heading" { heading(level: part.level + 1, bookmarked: false, words(part.text)) }
+  else if part.kind == "paragraph" { par(justify: true, linebreaks: "simple", words(part.text)) }
+  else if part.kind == "photos" { part.photos.map(photo).join() }
+  else { (if part.kind == "steps" { enum } else { list })(indent: 0.6em, ..part.items.map(words)) }
+}
+
 // The arms, the body that issues it, and where and when; below them the title, and the way to its page.
 #let head = paper.letterhead
 #let arms = if head.arms != "" { (image(bytes(head.arms), format: "svg", width: head.arms_size.at(0) * 1cm, alt: head.arms_alt),) } else { () }
@@ -69,17 +85,20 @@
   ..if paper.qr != "" { (link(paper.address, image(bytes(paper.qr), format: "svg", width: 1.8cm, alt: paper.address)),) },
 )
 
-#for block in paper.blocks {
+#for (n, block) in paper.blocks.enumerate() {
+  // A paragraph stays on the page of the note that follows it.
+  let is-noted = paper.blocks.at(n + 1, default: (:)).at("style", default: "") == "note"
   if block.kind == "heading" {
     if block.anchor == "firmas" or block.at("opens", default: false) { pagebreak(weak: true) }
     heading(level: block.level + 1, block.text)
   }
   else if block.kind == "paragraph" {
     if block.style == "note" { pad(left: 1.8em, text(font: sans, size: 9.5pt, par(runs(block.runs)))) }
-    else if block.style == "agreement" { std.block(width: 100%, inset: (left: 1em, y: 3pt), stroke: (left: 2pt + accent), par(justify: true, linebreaks: "simple", runs(block.runs))) }
+    else if block.style == "agreement" { std.block(width: 100%, sticky: is-noted, inset: (left: 1em, y: 3pt), stroke: (left: 2pt + accent), par(justify: true, linebreaks: "simple", runs(block.runs))) }
     else if block.style == "quote" { pad(x: 1.8em, par(runs(block.runs))) }
-    else { par(justify: true, linebreaks: "simple", runs(block.runs)) }
+    else { std.block(width: 100%, sticky: is-noted, par(justify: true, linebreaks: "simple", runs(block.runs))) }
   }
+  else if block.kind == "narrative" { narrative(block.parts) }
   else if block.kind == "facts" { terms(separator: h(0.4em), hanging-indent: 1.8em, spacing: 0.7em, ..block.rows.map(((term, value)) => terms.item(term + ":", value))) }
   else if block.kind == "points" { points(block.points) }
   else if block.kind == "table" { table(columns: shares(block), head-of(block), ..block.rows.flatten().map(cell => table.cell(breakable: cell.len() > 600, cell))) }

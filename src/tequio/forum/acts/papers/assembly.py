@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any
 
@@ -11,6 +11,7 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext, pgettext
 
+from tequio.files.models import File
 from tequio.forum.acts import queries
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import annexes, blocks, opening, sheet, votes
@@ -23,7 +24,7 @@ from tequio.forum.acts.papers.phrases import end_sentence, find_day, name_attend
 from tequio.forum.acts.queries.approval import Approval
 from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, OPENING, QUORUM_BASIS, SHAPE, UNANNEXED, VOTES_BASIS, ActKind
 from tequio.forum.floor.models import Agreement, Step
-from tequio.forum.floor.queries import read_floor
+from tequio.forum.floor.queries import Floor, read_floor
 from tequio.forum.floor.vocab import StepKind
 from tequio.forum.queries.wording import fill_wording, word_body
 from tequio.forum.sessions.models import Item
@@ -41,7 +42,7 @@ class Draft:
     annexes: Sequence[annexes.Annex]
     lines: Sequence[sheet.Line]
     officers: Officers = field(default_factory=Officers)
-    grounds: Grounds = field(default_factory=Grounds)  # as they were found in the rules
+    pictures: Mapping[str, File] = field(default_factory=dict)  # of its narrative, the private ones too
 
     @property
     def searched(self) -> str:
@@ -50,10 +51,11 @@ class Draft:
         return "\n".join([self.document["session"]["objective"], *said])
 
 
-def assemble_act(act: Act, *, legal_basis: str = "") -> Draft:
+def assemble_act(act: Act, *, legal_basis: str = "", with_blanks: bool = False) -> Draft:
     """Assemble an act in the language of the place, whoever asks. The same session makes the same document.
 
     The extract of an act on paper has none of the draft's words: only the `legal_basis` that was read in that paper.
+    `with_blanks`, it has the free places in which nothing is written yet: for a file to edit.
     """
     session, floor, approval = act.session, read_floor(act.session), queries.find_approval(act)
     steps, items = queries.complete_steps(floor), queries.list_agenda(session)
@@ -64,22 +66,24 @@ def assemble_act(act: Act, *, legal_basis: str = "") -> Draft:
     words = act.words if is_own else {LEGAL_BASIS: legal_basis}
     approved = queries.list_approved_papers(session) if is_own and is_held else []
     approved = [one for one in approved if one.public_id not in words.get(UNANNEXED, "").split()]
+    pictures = queries.find_pictures(act, is_public=False) if is_own else {}
     with translation.override(settings.LANGUAGE_CODE):
         officers, grounds = find_officers(act, floor), find_grounds(session) if is_own else Grounds()
         course, lines = Course(session, items, words, approved), sheet.list_lines(act, floor, officers)
         told = course.tell_steps([one for one in steps if not (one.kind == StepKind.RESULT and one.vote_id == last)])
         annexed = list(course.annexes.found.values())
-        said = [*opening.tell_session(session, declared), *opening.tell_agenda(items)]
-        if declared:
-            said += opening.tell_quorum(session, steps, declared, words.get(QUORUM_BASIS) or grounds.quorum)
-        said += word_officers(officers, is_held=is_held) if is_own else []
-        said += opening.tell_recounts(floor)
+        said = _word_beginning(act, floor, items, officers, words.get(QUORUM_BASIS) or grounds.quorum)
         if is_held:
             said += [blocks.make_heading(_("Course of the session"), "desarrollo")]
-            said += [*blocks.split_paragraphs(words.get(OPENING, "")), *told]
+            said += [blocks.make_narrative(OPENING, words.get(OPENING, "")), *told]
+            said += course.offer_unreached() if with_blanks else []
         has_votes = any(one.kind == StepKind.RESULT for one in steps)
         said += _word_basis(words.get(LEGAL_BASIS, ""), (words.get(VOTES_BASIS) or grounds.votes) * has_votes)
-        said += [*_tell_ending(act, course, approval), *annexes.write_index(annexed), *_write_sheet(act, lines)]
+        said += [
+            *_tell_ending(act, course, approval),
+            *annexes.write_index(annexed),
+            *_write_sheet(act, lines, officers),
+        ]
         document = _name_document(act) | _describe_floor(steps, items, declared, course)
         document |= officers.public_data if is_own else {}
         document |= {
@@ -87,9 +91,18 @@ def assemble_act(act: Act, *, legal_basis: str = "") -> Draft:
             "legal_basis": words.get(LEGAL_BASIS, ""),
             "annexes": [one.public_data for one in annexed],
             "signatories": [one.public_data for one in lines],
-            "blocks": said,
+            "blocks": [one for one in said if with_blanks or not blocks.is_blank(one)],
+            "pictures": {name: one.public_copy_id for name, one in pictures.items()},
         }
-    return Draft(document, approval, annexed, lines, officers, grounds)
+    return Draft(document, approval, annexed, lines, officers, pictures)
+
+
+def _word_beginning(act: Act, floor: Floor, items: Sequence[Item], officers: Officers, basis: str) -> list[Block]:
+    session, declared = act.session, floor.opening
+    roll = opening.tell_quorum(session, floor.steps, declared, basis) if declared else []
+    if act.kind != ActKind.PAPER:
+        roll[1:1] = word_officers(officers, is_held=session.state != SessionState.NOT_HELD)
+    return [*opening.tell_session(session, declared), *opening.tell_agenda(items), *roll, *opening.tell_recounts(floor)]
 
 
 def _name_document(act: Act) -> dict[str, Any]:
@@ -181,9 +194,9 @@ def _tell_ending(act: Act, course: Course, approval: Approval) -> list[Block]:
     session, words = act.session, course.words
     said = [blocks.make_heading(pgettext("act", "Closing"), "cierre")]
     if session.state == SessionState.NOT_HELD:
-        said += blocks.split_paragraphs(words.get(OPENING, "")) + blocks.split_paragraphs(words.get(CLOSING, ""))
+        said += [blocks.make_narrative(place, words.get(place, "")) for place in (OPENING, CLOSING)]
         return [*said, blocks.make_paragraph(_("This record is drawn up for all due purposes, and signed below."))]
-    said += [_count_agreements(course), *blocks.split_paragraphs(words.get(CLOSING, ""))]
+    said += [_count_agreements(course), blocks.make_narrative(CLOSING, words.get(CLOSING, ""))]
     vote = approval.vote if approval.is_given else None
     if vote and vote.session_id == session.pk:
         read = _("These minutes were read, and their text was %(result)s.") % {"result": votes.say_result(vote)}
@@ -200,7 +213,7 @@ def _tell_ending(act: Act, course: Course, approval: Approval) -> list[Block]:
     return said
 
 
-def _write_sheet(act: Act, lines: Sequence[sheet.Line]) -> list[Block]:
+def _write_sheet(act: Act, lines: Sequence[sheet.Line], officers: Officers) -> list[Block]:
     if act.kind == ActKind.PAPER:
         return []
     session = act.session
@@ -209,4 +222,5 @@ def _write_sheet(act: Act, lines: Sequence[sheet.Line]) -> list[Block]:
         belongs = _("This sheet is part of record %(id)s, of the session that the %(body)s called for %(day)s.")
     said = {"id": act.public_id, "body": word_body(session.body.name), "day": spell_day(find_day(session))}
     heading = _("Signature sheet of the %(session)s") % {"session": spell_session(session)}
-    return sheet.write_sheet(heading, fill_wording(belongs, said, "body"), [one.public_data for one in lines])
+    rows = [one.public_data | {"title": officers.add_roles(one.title, one.attendee)} for one in lines]
+    return sheet.write_sheet(heading, fill_wording(belongs, said, "body"), rows)

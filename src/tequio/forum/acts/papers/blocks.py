@@ -6,6 +6,8 @@ from collections.abc import Iterable, Iterator, Sequence
 from typing import Any
 
 from tequio.kit.text import tidy
+from tequio.paper.richtext import strip_markup
+from tequio.paper.writing import tidy_passage
 
 Block = dict[str, Any]
 # Words within a paragraph: `text`, and maybe `strong`, or the anchor that they lead `to`.
@@ -28,6 +30,16 @@ def split_paragraphs(text: str, style: str = "") -> list[Block]:
     """Return what somebody wrote, word for word: an empty line begins a paragraph, and a line break is kept."""
     lines = "\n".join(line.rstrip() for line in tidy(text).split("\n"))
     return [make_paragraph(part.strip("\n"), style=style) for part in lines.split("\n\n") if part.strip()]
+
+
+def make_narrative(place: str, text: str, level: int = 1) -> Block:
+    """Return what somebody wrote in a free place, in the notation of `paper/richtext.py`, below a heading's `level`."""
+    return {"kind": "narrative", "place": place, "text": tidy_passage(text), "level": level}
+
+
+def is_blank(part: Block) -> bool:
+    """Tell whether a block is a free place in which nothing is written."""
+    return part["kind"] == "narrative" and not part["text"]
 
 
 def make_note(term: str, parts: Iterable[str | Run]) -> list[Block]:
@@ -67,6 +79,8 @@ def list_texts(parts: Iterable[Block]) -> Iterator[str]:
                 yield part["text"]
             case "paragraph":
                 yield "".join(run["text"] for run in part["runs"])
+            case "narrative":
+                yield from strip_markup(part["text"]).split("\n")
             case "points":
                 for point in part["points"]:
                     yield from (f"{one['mark']} {one['text']}" for one in (point, *point["parts"]))

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator, Mapping, Sequence
-from itertools import dropwhile, zip_longest
+from itertools import dropwhile
 
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -11,13 +11,12 @@ from django.utils.translation import pgettext
 from tequio.forum.acts.papers import blocks, votes
 from tequio.forum.acts.papers.annexes import Annexes
 from tequio.forum.acts.papers.blocks import Block
-from tequio.forum.acts.papers.phrases import begin_sentence, end_sentence, name_attendee, say_hour
+from tequio.forum.acts.papers.phrases import begin_sentence, end_sentence, say_hour, word_attendee
 from tequio.forum.floor.models import Agreement, Step, Vote
 from tequio.forum.floor.vocab import AgreementKind, StepKind, VotePurpose
 from tequio.forum.queries.wording import fill_wording, word_seat
 from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.forum.sessions.vocab import ItemKind, SessionState
-from tequio.kit.articles import POSTS, add_articles
 from tequio.kit.days import spell_day
 
 _OF_A_POINT = (StepKind.ITEM, StepKind.INTERVENTION, StepKind.RESULT, StepKind.AGREEMENT, StepKind.ACCREDITATION)
@@ -57,13 +56,22 @@ class Course:
             said += blocks.make_note(_("Points of which nothing is noted"), left)
         return said
 
+    def offer_unreached(self) -> list[Block]:
+        """Return a free place for each point of which nothing is noted."""
+        said: list[Block] = []
+        for one in self.items.values():
+            if one.pk not in self.reached and not one.is_withdrawn:
+                said += self._enter_item(one)
+        return said
+
     def _fill_points(self, said: list[Block]) -> Iterator[Block]:
         """Leave no point as a bare heading, but one whose sub-items follow."""
         parents = {f"punto-{one.parent.public_id}" for one in self.items.values() if one.parent}
-        for part, following in zip_longest(said, said[1:]):
+        for at, part in enumerate(said):
             yield part
-            is_bare = part["kind"] == "heading" and (following is None or following["kind"] == "heading")
-            if is_bare and part["anchor"] not in parents:
+            if not blocks.is_blank(part) or said[at - 1]["kind"] != "heading" or said[at - 1]["anchor"] in parents:
+                continue
+            if all(one["kind"] == "heading" for one in said[at + 1 : at + 2]):
                 yield blocks.make_paragraph(_("This point was taken up."))
 
     def _find_item(self, step: Step) -> Item | None:
@@ -82,7 +90,7 @@ class Course:
         self.reached.add(item.pk)
         yield blocks.make_heading(f"{title}. {' '.join(item.text.split())}", f"punto-{item.public_id}", 2)
         yield from blocks.make_note(pgettext("act", "Presented by"), [item.presenter])
-        yield from blocks.split_paragraphs(self.words.get(item.public_id, ""))
+        yield blocks.make_narrative(item.public_id, self.words.get(item.public_id, ""), 2)
 
     def _tell_step(self, step: Step) -> list[Block]:
         if step.kind == StepKind.RESULT and step.vote:
@@ -97,8 +105,8 @@ class Course:
         hour = pgettext("act", "during the session") if is_untimed else say_hour(self.session, step.when)
         said = {"hour": hour, "cite": step.item.cite if step.item else ""}
         if step.attendee:
-            said |= {"who": name_attendee(step.attendee), "capacity": step.attendee.get_capacity_display().lower()}
-            sentence = add_articles(_say_of_attendee(step) % said, said["who"], articles=POSTS)
+            said |= {"who": word_attendee(step.attendee), "capacity": step.attendee.get_capacity_display().lower()}
+            sentence = fill_wording(_say_of_attendee(step), said, "who")
         else:
             sentence = self._say_of_session(step) % said
         if not sentence:

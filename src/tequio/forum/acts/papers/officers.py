@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block
-from tequio.forum.acts.papers.phrases import name_attendee
+from tequio.forum.acts.papers.phrases import word_attendee
 from tequio.forum.acts.vocab import NOBODY, SOMEBODY_ELSE, ActKind
 from tequio.forum.floor.models import Attendee
 from tequio.forum.floor.queries import Floor
@@ -29,6 +29,12 @@ class Officers:
     secretary: Attendee | None = None
     office: Office | None = None
 
+    def add_roles(self, title: str, one: Attendee | None) -> str:
+        """Return the post of a signer with what she was in the session."""
+        roles = [_("Presidency of the session")] * (one in self.presidents)
+        roles += [_("Secretary of the session")] * (one is not None and one == self.secretary)
+        return " · ".join([title, *roles])
+
     @property
     def public_data(self) -> dict[str, object]:
         """What is frozen of them."""
@@ -44,7 +50,7 @@ def find_officers(act: Act, floor: Floor) -> Officers:
         return Officers()
     came, said = {one.key: one for one in floor.attendees}, act.officers
     presidents = (came[said["president"]],) if said.get("president") in came else list_presidents(floor)
-    presidents = () if said.get("president") == NOBODY else presidents
+    presidents = () if said.get("president") == NOBODY or act.kind == ActKind.NOT_HELD else presidents
     if said.get("secretary") in (*came, NOBODY):
         return Officers(presidents, came.get(said["secretary"]))
     key = act.session.body.secretary_id
@@ -71,14 +77,16 @@ def list_presidents(floor: Floor) -> tuple[Attendee, ...]:
 
 def word_officers(officers: Officers, *, is_held: bool) -> list[Block]:
     """Return the paragraph that names them, or says that there was none. Nobody presides over what was not held."""
-    first, *later = [name_attendee(one) for one in officers.presidents] or [""]
+    first, *later = [word_attendee(one) for one in officers.presidents] or [""]
     sentences = []
     if is_held:
         sentences.append(_say_who(_("The session was presided over by %(who)s."), first))
         sentences += [_say_who(_("Later it was presided over by %(who)s."), one) for one in later]
         sentences[0] = sentences[0] if first else _("Nobody presided over the session.")
-    if officers.secretary:
-        sentences.append(_say_who(_("Its secretary was %(who)s."), name_attendee(officers.secretary)))
+    if is_held and officers.presidents == (officers.secretary,):
+        sentences.append(_("The same person was its secretary."))
+    elif officers.secretary:
+        sentences.append(_say_who(_("Its secretary was %(who)s."), word_attendee(officers.secretary)))
     else:
         sentences.append(_("It is not on record who was its secretary."))
     return [blocks.make_paragraph(" ".join(sentences))]

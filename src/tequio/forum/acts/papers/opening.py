@@ -90,7 +90,7 @@ def tell_quorum(session: Session, steps: Sequence[Step], declared: Step, basis: 
         *blocks.make_table([pgettext("act", "Seat"), *columns], rows, (4, 4, 6, 4, 2)),
         *blocks.make_note(_("Seats that were absent"), name_seats(session, set(labels) - set(frozen["filled"]))),
         *([blocks.make_paragraph(_("These also attended, without counting for the quorum:"))] if others else []),
-        *blocks.make_table(columns, others, (4, 5, 5, 2)),
+        *blocks.make_table(columns, others, (4, 5, 5, 3)),
     ]
 
 

@@ -21,6 +21,7 @@ from tequio.formalities.signing import queries as signing
 from tequio.formalities.signing.models import Instrument
 from tequio.forum.acts.models import Act, Frozen
 from tequio.forum.acts.papers import printing
+from tequio.forum.acts.queries import find_pictures
 from tequio.kit.urn import parse
 from tequio.paper.notice import read_notice
 from tequio.record.queries.beside import bundlers
@@ -67,10 +68,11 @@ def lay_out_package(act: Act) -> Iterator[tuple[str, bundle.File]]:
 
 
 def _list_frozen(frozen: Frozen, stem: str) -> Iterator[Piece]:
+    pictures = files.read_pictures(find_pictures(frozen, is_public=True)) if isinstance(frozen, Act) else {}
     if frozen.instrument:
         yield Piece(f"{stem}.pdf", _("The paper that was put to its signers."), frozen.instrument.pdf, is_cited=True)
     yield Piece(f"{stem}.json", _("Its text and its facts, for programs."), frozen.text.encode(), is_cited=True)
-    yield Piece(f"{stem}.html", _("The same, for any browser."), printing.write_html(frozen.document))
+    yield Piece(f"{stem}.html", _("The same, for any browser."), printing.write_html(frozen.document, pictures))
     if frozen.instrument:
         yield from _list_signatures(frozen.instrument, stem)
 

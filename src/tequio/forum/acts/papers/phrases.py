@@ -9,6 +9,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from tequio.forum.floor.models import Attendee
+from tequio.forum.queries.wording import word_post
 from tequio.forum.sessions.models import Session
 from tequio.kit.days import spell_day
 from tequio.kit.ordinal import write_ordinal
@@ -38,6 +39,12 @@ def spell_session(session: Session) -> str:
 def name_attendee(one: Attendee) -> str:
     """Name somebody who came: by name where one was given, by post, and by institution unless the post says it."""
     post = one.title if fold(one.institution) in fold(one.title) else f"{one.title} ({one.institution})"
+    return f"{one.name}, {post}" if one.name else post
+
+
+def word_attendee(one: Attendee) -> str:
+    """Return the same as a sentence says it."""
+    post = one.title if fold(one.institution) in fold(one.title) else word_post(one.title, one.institution)
     return f"{one.name}, {post}" if one.name else post
 
 

@@ -2,7 +2,9 @@
 
 from tequio.forum.acts.queries.acts import (
     complete_steps,
+    describe_illustrated,
     find_act,
+    find_pictures,
     find_unapproved,
     findable_acts,
     keep_originals,

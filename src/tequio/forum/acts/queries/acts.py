@@ -2,19 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Iterable, Iterator
+from collections.abc import Collection, Iterable, Iterator, Mapping
 from datetime import datetime
 
 from django.db.models import Exists, OuterRef, Prefetch, Q, QuerySet, prefetch_related_objects
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext, pgettext_lazy
 
+from tequio.files import queries as files
+from tequio.files.models import File
 from tequio.formalities.signing.models import Instrument, Signatory
 from tequio.formalities.signing.vocab import SIGNED
 from tequio.forum import queries as bodies
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.queries.approval import find_approval
-from tequio.forum.acts.vocab import ENDED, ActKind
+from tequio.forum.acts.vocab import ENDED, PLAIN_PLACES, ActKind
 from tequio.forum.floor.models import Agreement, Step, Vote
 from tequio.forum.floor.queries import Floor
 from tequio.forum.floor.vocab import VotePurpose, VoteResult
@@ -25,6 +27,7 @@ from tequio.kit.actor import Actor
 from tequio.kit.duty import Duty
 from tequio.kit.finding import Document, Source
 from tequio.kit.urn import parse
+from tequio.paper.richtext import escape_text, list_pictures
 from tequio.people.queries import Officer
 from tequio.record import queries as record
 from tequio.record.queries import Resolved
@@ -37,7 +40,37 @@ def find_act(session: Session) -> Act:
     act.session = session
     if not act.is_public:
         act.kind = ActKind.NOT_HELD if session.state == SessionState.NOT_HELD else ActKind.ACT
+        if not act.is_rich:
+            act.is_rich, act.words = True, _escape_narrative(act.words)
+            act.approved = act.approved and act.approved | {"words": _escape_narrative(act.approved["words"])}
     return act
+
+
+def _escape_narrative(words: Mapping[str, str]) -> dict[str, str]:
+    return {place: text if place in PLAIN_PLACES else escape_text(text) for place, text in words.items()}
+
+
+def find_pictures(act: Act, *, is_public: bool) -> dict[str, File]:
+    """Return the pictures of an act's narrative, by reference; one query if it has any."""
+    return files.find_pictures(act.urn, _join_narrative(act), is_public=is_public)
+
+
+def _join_narrative(act: Act) -> str:
+    if act.is_public:
+        return "\n".join(one["text"] for one in act.document["blocks"] if one["kind"] == "narrative")
+    return "\n".join(text for place, text in act.words.items() if place not in PLAIN_PLACES)
+
+
+def describe_illustrated(urn: str, actor: Actor) -> files.Illustrated | None:
+    """Say who sees the pictures of an act: whoever keeps its body, and everybody those of one that is frozen."""
+    sessions, prefix = Session.objects.select_related("body__jurisdiction"), record.urn("act", "")
+    if not urn.startswith(prefix) or (session := sessions.filter(public_id=urn.removeprefix(prefix)).first()) is None:
+        return None
+    act = find_act(session)
+    shown = {one.reference for one in list_pictures(_join_narrative(act))} if act.is_public else set()
+    return files.Illustrated(
+        str(session), act.get_absolute_url(), bodies.keeps(actor, session.body), shown.__contains__
+    )
 
 
 def find_unapproved(body: Body, before: datetime) -> list[Act]:

@@ -13,6 +13,7 @@ from tequio.forum.acts.papers.assembly import Draft
 from tequio.forum.acts.papers.phrases import name_attendee
 from tequio.forum.acts.papers.sheet import Line
 from tequio.forum.sessions.models import Session
+from tequio.kit.policy import require
 from tequio.people.queries import Request
 from tequio.web.ways import Link
 
@@ -26,6 +27,18 @@ def find_asked(request: Request, public_id: str) -> Act:
     return act
 
 
+def find_draft(request: Request, public_id: str) -> Act:
+    """Return a draft to whoever writes it. Raises Denied for an act that was frozen."""
+    act = find_asked(request, public_id)
+    require(policies.can_write_act(request.actor, act))
+    return act
+
+
+def link_draft(act: Act) -> Link:
+    """Return the way back to a draft."""
+    return Link(_("Draft minutes"), act.get_absolute_url())
+
+
 def list_gaps(act: Act, draft: Draft) -> list[Link]:
     """Say what its signers would miss in a draft, each with the page on which it is filled in."""
     blank = _("No name on the signature sheet: %(who)s")
@@ -33,6 +46,12 @@ def list_gaps(act: Act, draft: Draft) -> list[Link]:
         Link(blank % {"who": name_attendee(one.attendee) if one.attendee else one.title}, _address_name(act, one))
         for one in draft.lines
         if not one.name
+    ]
+    private = _("Say whether this picture may be published: %(title)s")
+    gaps += [
+        Link(private % {"title": one.title}, reverse("files:sharing", args=[one.public_id]))
+        for one in draft.pictures.values()
+        if one.is_private
     ]
     if draft.officers.secretary is None:
         gaps.insert(0, Link(_("The minutes do not say who was the secretary."), act.address("act_sheet")))

@@ -12,7 +12,7 @@ from django.views.decorators.http import require_safe
 
 from tequio.files import queries as files
 from tequio.formalities.signing import queries as signing
-from tequio.forum.acts import policies
+from tequio.forum.acts import policies, queries
 from tequio.forum.acts.lists import ACTS
 from tequio.forum.acts.models import Act, Frozen
 from tequio.forum.acts.papers import assembly, binding, package, printing
@@ -40,7 +40,7 @@ def show_act(request: Request, public_id: str) -> HttpResponse:
         request,
         "forum/acts/act.html",
         act=act,
-        document=act.document,
+        document=printing.render_narratives(act.document, queries.find_pictures(act, is_public=True)),
         addenda=addenda,
         replaced=[one | {"on": date.fromisoformat(one["on"])} for one in act.document.get("replaced", ())],
         sheet=signing.read_sheet(act.instrument, request.actor, is_keeper=bool(keeps)) if act.instrument else None,
@@ -55,6 +55,7 @@ def show_aloud(request: Request, public_id: str) -> HttpResponse:
     """Show an act in large letters, to be read to the room."""
     act = find_asked(request, public_id)
     document = act.document if act.is_public else assembly.assemble_act(act).document
+    document = printing.render_narratives(document, queries.find_pictures(act, is_public=act.is_public))
     shown = page(request, "forum/acts/aloud.html", act=act, document=document)
     return shown if act.is_public else keep_private(shown)
 
@@ -123,7 +124,7 @@ def _describe_draft(request: Request, act: Act) -> dict[str, Any]:
     draft = assembly.assemble_act(act)
     return {
         "act": act,
-        "document": draft.document,
+        "document": printing.render_narratives(draft.document, draft.pictures),
         "approval": draft.approval,
         "unapproved": WHY_NOT.get(draft.approval.standing) if act.kind == ActKind.ACT else "",
         "warnings": list_gaps(act, draft),

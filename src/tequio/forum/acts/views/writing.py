@@ -14,7 +14,7 @@ from django.views.decorators.http import require_POST
 from tequio.forum.acts import actions, forms, policies, queries
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import addenda, assembly, sheet
-from tequio.forum.acts.views.asked import find_asked, list_gaps
+from tequio.forum.acts.views.asked import find_asked, find_draft, link_draft, list_gaps
 from tequio.forum.acts.vocab import WHY_NOT, ActKind
 from tequio.forum.floor.queries import read_floor
 from tequio.kit.canonical import encode_document
@@ -30,7 +30,7 @@ from tequio.web.ways import Link
 @login_required
 def write_act(request: Request, public_id: str) -> HttpResponse:
     """Write in the free places of a draft."""
-    act = _find_draft(request, public_id)
+    act = find_draft(request, public_id)
     items = queries.list_agenda(act.session) if act.kind == ActKind.ACT else []
     form = forms.WordsForm(posted(request), act=act, items=items, is_approved=queries.find_approval(act).is_given)
     lede = _(
@@ -42,7 +42,7 @@ def write_act(request: Request, public_id: str) -> HttpResponse:
 @login_required
 def write_grounds(request: Request, public_id: str) -> HttpResponse:
     """Say which articles a draft cites, and which approved papers it does not annex."""
-    act = _find_draft(request, public_id)
+    act = find_draft(request, public_id)
     form = forms.GroundsForm(posted(request), act=act, items=(), is_approved=queries.find_approval(act).is_given)
     return _save_words(request, act, form, title=_("Legal basis and annexes"))
 
@@ -54,14 +54,14 @@ def _save_words(request: Request, act: Act, form: forms.WordsForm, **said: str) 
             messages.success(request, _("The draft was saved."))
             return redirect(act)
         form.show_other_words(queries.find_act(act.session))
-    return page(request, "web/form.html", form=form, back=_back_to(act), **said)
+    return page(request, "web/form.html", form=form, back=link_draft(act), **said)
 
 
 @login_required
 @require_POST
 def restore_act(request: Request, public_id: str) -> HttpResponse:
     """Go back to the words that were approved."""
-    act = _find_draft(request, public_id)
+    act = find_draft(request, public_id)
     with showing_refusals(request):
         actions.restore_act(session=act.session, actor=request.actor, at=now())
         messages.success(request, _("The minutes are back to the text that the body approved."))
@@ -71,7 +71,7 @@ def restore_act(request: Request, public_id: str) -> HttpResponse:
 @login_required
 def adjust_sheet(request: Request, public_id: str) -> HttpResponse:
     """Say who presided, who was the secretary, and who signs."""
-    act = _find_draft(request, public_id)
+    act = find_draft(request, public_id)
     floor = read_floor(act.session)
     signers = [one.key for one in sheet.choose_signers(act, floor)]
     return answer_form(
@@ -80,7 +80,7 @@ def adjust_sheet(request: Request, public_id: str) -> HttpResponse:
         partial(actions.adjust_sheet, session=act.session),
         title=_("Presidency, secretary and signatures"),
         lede=_("As a rule, those who took part as members sign. This does not change the quorum list."),
-        back=_back_to(act),
+        back=link_draft(act),
         done=_("The signature sheet was saved."),
     )
 
@@ -105,7 +105,7 @@ def freeze_act(request: Request, public_id: str) -> HttpResponse:
         title=title,
         button=title,
         warnings=warnings,
-        back=_back_to(act),
+        back=link_draft(act),
         done=_("The minutes are public, and ready to be signed."),
     )
 
@@ -124,7 +124,7 @@ def keep_paper_act(request: Request, public_id: str) -> HttpResponse:
         _("Publish minutes signed on paper"),
         _("They replace the draft, and the session can no longer be changed. A wrong file can be replaced."),
     )
-    return page(request, "web/form.html", form=form, title=title, button=title, lede=lede, back=_back_to(act))
+    return page(request, "web/form.html", form=form, title=title, button=title, lede=lede, back=link_draft(act))
 
 
 @login_required
@@ -192,13 +192,3 @@ def _list_consequences(draft: assembly.Draft) -> list[Link]:
                 url = found.get_absolute_url()
             links.append(Link(says % {"title": one.title}, url))
     return links
-
-
-def _find_draft(request: Request, public_id: str) -> Act:
-    act = find_asked(request, public_id)
-    require(policies.can_write_act(request.actor, act))
-    return act
-
-
-def _back_to(act: Act) -> Link:
-    return Link(_("Draft minutes"), act.get_absolute_url())
