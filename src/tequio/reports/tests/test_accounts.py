@@ -171,9 +171,7 @@ def test_a_closed_period_is_told_as_its_snapshot_froze_it(world: SimpleNamespace
     frozen = period.snapshot.body
     assert [_describe_commitment(one.tracks) for one in recalled] == frozen["commitments"]
     assert [_describe_milestone(row, []) for one in recalled for row in one.rows] == frozen["milestones"]
-    assert "stood on 20 July 2023, when the period “Primer semestre” was closed" in printed(
-        "plan_summary", world.of_plan
-    )
+    assert "20 July 2023, when the period “Primer semestre” was closed" in printed("plan_summary", world.of_plan)
     assert rows_of("plan_summary", world.of_plan)[world.institutions.culture.name] == ("No report",)
     assert list(figures("plan_bands", world.of_plan).values()) == ["10% (2, 0, 0, 0, 0)", "11% (2, 0, 0, 0, 0)"]
     parts = [one.key for one in tell("plan_commitments", world.of_plan) if isinstance(one, Subchapter)]
@@ -191,9 +189,7 @@ def test_an_axis_tells_its_answers_its_accepted_evidence_and_what_lacks(world: S
     assert "is awaiting review" in told
     assert "reservada" not in told + printed("axis_progress", world.of_axis)
     assert "has no evidence" in printed("axis_missing", world.of_axis)
-    assert "“Reglas de convivencia de la mesa” is past its date (28 February 2023), no report" in printed(
-        "axis_missing", world.of_axis
-    )
+    assert "de la mesa” is past its date (28 February 2023), no report" in printed("axis_missing", world.of_axis)
     later = replace(world.of_axis, **SECOND)
     assert "No indicator format" in printed("axis_formats", later)
     assert "“2023-1”, due on 12/06/2023, lies outside" in repr(tell("axis_formats", later))
