@@ -58,13 +58,13 @@ class Body:
     styles: Mapping[str, str]
     points: int
     width: float
-    first_note: int = 1
-    notes: list[str] = field(default_factory=list)
     links: dict[str, str] = field(default_factory=dict)
-    note_links: dict[str, str] = field(default_factory=dict)
     pictures: dict[str, Shown] = field(default_factory=dict)
     last_steps: int = 0
     ids: count[int] = field(default_factory=lambda: count(_FIRST_ID))
+    first_note: int = 1
+    notes: list[str] = field(default_factory=list)
+    note_links: dict[str, str] = field(default_factory=dict)
 
     def write_laid(self, laid: Laid) -> str:
         """Return a paragraph, a table or the contents."""

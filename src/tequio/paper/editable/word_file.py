@@ -145,7 +145,9 @@ def _add_body(document: Any, paper: Paper) -> None:
     theirs = {(one.name_val or "").lower(): one.styleId for one in document.styles.element.findall(qn("w:style"))}
     ids = {name: escape_words(theirs.get(name.lower()) or name.title().replace(" ", "")) for name in (*looks, *LETTERS)}
     notes = _read_notes(document.part)
-    body = Body(ids, max(taken, default=0) + 1, width, 1 + max(whole_number(one.get(qn("w:id"))) for one in notes))
+    body = Body(
+        ids, max(taken, default=0) + 1, width, first_note=1 + max(whole_number(one.get(qn("w:id"))) for one in notes)
+    )
     for one in _parse_all(map(body.write_laid, lay_paper(paper, width))):
         document.element.body[-1].addprevious(one)  # the last is its page
     document.styles.element.extend(_parse_all(_write_missing(body, looks, theirs)))
