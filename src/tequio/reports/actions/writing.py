@@ -90,7 +90,7 @@ def take_passages(
         return report
     draft = report.draft
     today = mark_stamp(write_document(draft))
-    lines = {name: one and _keep_picture(draft, one, actor, at) for name, one in (pictures or {}).items()}
+    lines = {name: _keep_picture(draft, one, actor, at) if one else None for name, one in (pictures or {}).items()}
     for key, (text, seen, stamp) in passages.items():
         _put_words(draft, key, replace_pictures(text, lines), seen)
         kept = draft.words[key]
