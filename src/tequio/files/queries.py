@@ -306,6 +306,12 @@ def name_original(file: File) -> str:
     return names.change_extension(file.name, kind.extension) if kind and kind.copy_kind is not kind else file.name
 
 
+def is_document_name(name: str) -> bool:
+    """Tell whether the ending of a name is that of a kind of file which is no picture."""
+    kind = KINDS.get(names.extension(names.tidy(name)))
+    return kind is not None and kind.family != "picture"
+
+
 def write_ticket(sha256: str, name: str, actor: Actor) -> str:
     """Sign what an office takes its held upload back with."""
     return signing.dumps([sha256, name, actor.handle], salt=_HELD)

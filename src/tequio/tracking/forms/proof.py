@@ -276,7 +276,7 @@ class ProofForm(ReportForm):
         shared["dated_on"] = said["dated_on"] or (day if day and day <= self.row.on else None)
         shared["value"] = said.get("proven")
         found = [
-            {"upload": one.upload, "kind": one.kind, "title": self._title_file(one), "consent": said["consent"]}
+            {"upload": one.upload, "kind": one.kind, "title": self._title_file(one), "consent": self._read_consent(one)}
             for one in self.attached
         ]
         if said["url"]:
@@ -285,6 +285,11 @@ class ProofForm(ReportForm):
             title = said["title"] or Truncator(name_version(version)).chars(TITLE_LENGTH)
             found.append({"version": version, "kind": self.link_kind, "title": title})
         return [shared | one for one in found]
+
+    def _read_consent(self, file: Attached) -> str:
+        """Return what was said of the people in the photos, which is not said of a document beside them."""
+        is_document = files.is_document_name(file.name) and file.kind != EvidenceKind.PHOTOGRAPH
+        return "" if is_document else str(self.cleaned_data["consent"])
 
     def _title_file(self, file: Attached) -> str:
         """Tell apart those that would have one title: photos by their number, documents by their name."""

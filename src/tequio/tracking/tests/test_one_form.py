@@ -120,7 +120,7 @@ def test_bad_files_are_all_named_nothing_is_kept_and_nothing_is_asked_twice(worl
     assert list(world.leaf.evidence.values_list("kind", "title", "file__consent")) == [
         ("photograph", "Firma (1/2)", "given"),
         ("photograph", "Firma (2/2)", "given"),
-        ("agreement", "Firma (convenio.txt)", "given"),
+        ("agreement", "Firma (convenio.txt)", ""),
     ]
     assert worlds.standing(world.leaf).note == NOTE
 
