@@ -9,6 +9,7 @@ from tests.house.sources import SRC, Module
 
 # They call an action that takes uploads, and give it none; or their only caller has examined them.
 EXCUSED = {"_keep_row", "advance_workbook", "begin_from_tables", "comment_passage", "enter_comment", "want_data"}
+EXCUSED |= {"prepare_preview", "publish_draft"}
 
 
 def test_every_atomic_action_that_keeps_an_upload_examines_it_first() -> None:

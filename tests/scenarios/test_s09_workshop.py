@@ -230,11 +230,11 @@ def ask_and_certify(world: SimpleNamespace, workshop: Workshop) -> str:
 def report_and_prove(world: SimpleNamespace, workshop: Workshop) -> None:
     """Step 6: nobody types a figure."""
     page = world.staff(workshop.gathering.address("report"))
-    if not page.is_visible("[name=tareas-0-text]"):
-        page.click("details:has([name=tareas-0-text]) > summary")
-    for n, text in enumerate(TOLD["workshop_report"]["recommendations"]):
-        fill(page, **{f"tareas-{n}-text": text, f"tareas-{n}-owner": world.institutions.culture.pk})
-    send(page, summary="Cada equipo explicó su gráfica.", licence=LICENCE)
+    advice = "\n".join(TOLD["workshop_report"]["recommendations"])
+    fill(page, summary="Cada equipo explicó su gráfica.", recommendations=advice)
+    press(page, "Leerlo antes de publicar")
+    assert overflow(page) == 0
+    page.click("main aside button")
     page.click("#reporte a[href$='evidencia/']")
     send(page, milestone=world.lab.milestones.first().public_id)
     tracking.accept(Evidence.objects.get(milestone__commitment=world.lab), world.civil_society, JUNE)
@@ -251,14 +251,14 @@ def try_the_licence_on_data(world: SimpleNamespace) -> None:
 def read_what_came_of_it(workshop: Workshop, visit: Visit) -> None:
     """Anybody, on a telephone."""
     page = visit(workshop.get_absolute_url(), look=LOOKS[0])
-    shown, report = read(page), download(page, "Descargar el reporte")
+    shown, report = read(page), download(page, "Descargar el reporte (PDF)")
     assert page.locator("#reporte .figure-value").all_inner_texts()[:3] == ["13", "49", "2"]
     for text in (shown, report):
         places = [text.index(one["title"][:20]) for one in TOLD["workshop"]["programme"]]
         assert places == sorted(places)
         assert all(one in text for one in TOLD["workshop_report"]["recommendations"])
         assert ("CC BY-NC-SA 4.0" in text, "Cívica Digital" in text, "Fulana" in text) == (True, True, False)
-    assert "13 49 2" in report
+    assert re.search(r"\b13\b\D*49\b\D*2\b", report)
     assert "Equipo Maguey" in shown
     assert "Fuente: Solicitudes de información, versión 1" in shown
     assert page.request.get(page.get_by_alt_text(ALT).evaluate("one => one.src")).body().startswith(b"\x89PNG")

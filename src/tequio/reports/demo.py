@@ -25,6 +25,7 @@ from tequio.reports.models import Report
 from tequio.reports.queries.arranging import place_photos
 from tequio.reports.queries.passages import list_chapters
 from tequio.reports.vocab import KINDS
+from tequio.reports.workshops import demo as workshops
 from tequio.tracking.actions import report_prior_status, submit_evidence
 from tequio.tracking.evaluations.actions import link_gathering
 from tequio.training.cards.actions import publish_picture
@@ -174,6 +175,7 @@ def _find_numbered(plan: ActionPlan, commitment: int, milestone: int = 0) -> Any
 
 
 TELLERS = {
+    **workshops.TELLERS,
     "diagnosis_as_evidence": tell_cited_diagnosis,
     "report_begun": tell_report,
     "report_renewed": tell_next_version,

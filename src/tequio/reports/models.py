@@ -64,6 +64,8 @@ class Report(Details, Publishable):
     is_kept = models.BooleanField(default=False)  # withdrawn and not erased, so it can be published again
     # Each withdrawal that was taken back, as its fact cites it: [{version, title, reason}].
     returns = models.JSONField(default=list, blank=True)
+    # The SHA-256 of each PDF that was handed in, by which the evidence that it became is found.
+    proofs = models.JSONField(default=list, blank=True)
 
     class Meta:
         ordering = ["-pk"]

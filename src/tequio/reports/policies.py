@@ -6,6 +6,7 @@ from typing import Any
 
 from django.utils.translation import gettext_lazy as _
 
+from tequio.gatherings.queries import manages
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.policy import YES, Decision, no
 from tequio.people.models import Institution, Jurisdiction
@@ -15,6 +16,8 @@ from tequio.plans.models import Milestone
 from tequio.reports.models import Report
 from tequio.reports.vocab import Kind
 from tequio.tracking.policies import can_submit_evidence
+from tequio.training.models import Workshop
+from tequio.training.policies import can_manage_workshop
 
 
 def can_keep_reports(actor: Actor, jurisdiction: Jurisdiction | int) -> Decision:
@@ -43,6 +46,8 @@ def can_begin_report(actor: Actor, jurisdiction: Jurisdiction, about: Any) -> De
         return YES
     if not (allowed := can_write_reports(actor, jurisdiction)):
         return allowed
+    if isinstance(about, Workshop):
+        return can_manage_workshop(actor, about)
     if isinstance(about, Milestone):
         return can_submit_evidence(actor, about)
     if isinstance(about, Institution) and isinstance(actor, Officer) and actor.institution_id == about.current_id:
@@ -51,7 +56,9 @@ def can_begin_report(actor: Actor, jurisdiction: Jurisdiction, about: Any) -> De
 
 
 def is_writer(actor: Actor, report: Report) -> Decision:
-    """Answer for a report: the coordination, and the offices of the institution that began it."""
+    """Answer for a report: the coordination, the offices of the institution that began it, and who runs workshops."""
+    if report.workshop_id and manages(actor, report.jurisdiction_id):
+        return YES
     if isinstance(actor, Officer) and report.author and actor.institution_id == report.author.current_id:
         return YES
     return can_keep_reports(actor, report.jurisdiction_id)

@@ -12,13 +12,12 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files.queries import Illustrated, illustrated
-from tequio.gatherings.queries import Panel
 from tequio.kit import finding
 from tequio.kit.actor import Actor
 from tequio.kit.aspect import Aspect
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
-from tequio.kit.part import Part, leads_on, parts
+from tequio.kit.part import Part, parts
 from tequio.people import queries as people
 from tequio.people.queries import Ability, Officer
 from tequio.people.vocab import Publicity
@@ -30,11 +29,10 @@ from tequio.reports.partnership import slots as partnership
 from tequio.reports.proofs import slots as proofs
 from tequio.reports.queries import reports as queries
 from tequio.reports.vocab import KINDS, MOST_CARDS, PART_CODE
+from tequio.reports.workshops import slots as workshops
 from tequio.reports.yearbook import slots as yearbook
 from tequio.tracking.models import Period
 from tequio.tracking.queries.aspects import commitment_aspects, period_aspects, plan_aspects
-from tequio.training import queries as training
-from tequio.training.models import Workshop
 
 PART = Part(
     PART_CODE,
@@ -73,11 +71,6 @@ def _lead_from_period(period: Period, actor: Actor) -> Iterator[Aspect]:
             yield Aspect(_("Write: %(kind)s") % {"kind": kind.name}, kind.purpose, url)
 
 
-def _lead_from_workshop(workshop: Workshop, _actor: Actor, _at: datetime) -> Panel | None:
-    found = [one for one in queries.published_reports().filter(workshop=workshop) if leads_on(one.get_absolute_url())]
-    return Panel(7, "reports/_of_workshop.html", {"reports": found}) if found else None
-
-
 def _find_illustrated(urn: str, actor: Actor) -> Illustrated | None:
     if not (report := queries.find_report_by_urn(urn)):
         return None
@@ -96,7 +89,6 @@ def fill() -> None:
     plan_aspects.add_if_used(_lead_to_reports)
     illustrated.add(_find_illustrated)
     period_aspects.add(lambda period, actor: list(_lead_from_period(period, actor)))
-    training.panels.add(_lead_from_workshop)
     people.abilities.add(lambda: [Ability(_("Write and publish any report"), policies.can_keep_reports, PART_CODE)])
-    for subject in (partnership, proofs, yearbook):
+    for subject in (partnership, proofs, workshops, yearbook):
         subject.fill()

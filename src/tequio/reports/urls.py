@@ -9,6 +9,7 @@ from tequio.reports.lists import REPORTS
 from tequio.reports.partnership import urls as partnership
 from tequio.reports.proofs import urls as proofs
 from tequio.reports.views import beginning, issuing, reading, returning, writing
+from tequio.reports.workshops import urls as workshops
 from tequio.reports.yearbook import urls as yearbook
 from tequio.web.views.lists import addresses_of
 
@@ -39,5 +40,6 @@ urlpatterns = [
     re_path(rf"{_ONE}/evidencia/$", issuing.offer_report, name="offer"),
     *partnership.urlpatterns,
     *proofs.urlpatterns,
+    *workshops.urlpatterns,
     *yearbook.urlpatterns,
 ]

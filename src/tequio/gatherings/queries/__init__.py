@@ -69,6 +69,7 @@ class Host:
     """A room above to which a gathering is more: its word for it, its list, and the page on which it is changed.
 
     The report asks `list_fields` too; `report` takes these with the arguments of `report_gathering`, and calls it.
+    Where it has a page of its own for the report, `find_report_form` gives its address.
     """
 
     kind: Any
@@ -77,6 +78,7 @@ class Host:
     list_fields: Callable[[], Mapping[str, Any]]
     report: Callable[..., Any]
     read_pdf: Callable[[], bytes | None]
+    find_report_form: Callable[[], str] = str
 
 
 hosts: Slot[[Gathering], Host | None] = Slot("gatherings.hosts")

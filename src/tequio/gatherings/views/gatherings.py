@@ -131,7 +131,10 @@ def report(request: Request, public_id: str) -> HttpResponse:
     """Tell what happened."""
     found = _find_gathering(request, public_id)
     require(policies.can_report_gathering(request.actor, found, clock.now()))
-    return _answer_report(request, found, queries.host_of(found))
+    host = queries.host_of(found)
+    if request.method == "GET" and host and (own_form := host.find_report_form()):
+        return redirect(own_form)
+    return _answer_report(request, found, host)
 
 
 def _answer_report(request: Request, found: Gathering, host: queries.Host | None) -> HttpResponse:

@@ -11,7 +11,7 @@ from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
 from tequio.files.actions import forget_file
-from tequio.files.queries import list_kept_pictures
+from tequio.files.queries import examine_first, list_kept_pictures
 from tequio.kit.actor import SYSTEM, Actor
 from tequio.kit.canonical import encode_document, hash_text
 from tequio.kit.policy import Decision, Refused, require
@@ -19,13 +19,15 @@ from tequio.kit.reason import take_reason
 from tequio.kit.versions import read_ahead
 from tequio.people.actions import ErasableWorkflow
 from tequio.people.vocab import Publicity
-from tequio.record.actions import record
+from tequio.record.actions import audit, record
 from tequio.reports import events, policies
 from tequio.reports.actions._locking import lock_report, show_details
 from tequio.reports.models import Draft, Edition, Report
 from tequio.reports.queries.documents import write_document
 from tequio.reports.queries.obstacles import check_draft
 from tequio.reports.queries.signed import Signed, read_signed
+from tequio.tracking.actions import submit_evidence
+from tequio.tracking.models import Evidence
 
 
 def publish_report(*, report: Report, reason: str = "", seen: str = "", actor: Actor, at: datetime) -> Report:
@@ -45,6 +47,21 @@ def publish_report(*, report: Report, reason: str = "", seen: str = "", actor: A
         show_details(report)
         record(_keep_version(report, write_document(report.draft), read_signed(report), at), actor=actor, at=at)
     return report
+
+
+@examine_first
+@transaction.atomic
+def hand_in_report(*, report: Report, piece: Mapping[str, Any], actor: Actor, at: datetime) -> Evidence:
+    """Hand in the PDF of a version as evidence, and remember which file that was; `piece` is for `submit_evidence`."""
+    report = lock_report(report)
+    require(policies.can_write_report(actor, report))
+    made = submit_evidence(**piece, actor=actor, at=at)
+    if not made.file or made.file.original_id in report.proofs:
+        return made
+    report.proofs.append(made.file.original_id)
+    report.save(update_fields=["proofs"])
+    audit(events.ReportDrafted(**report.envelope, after={"proofs": report.proofs}), actor=actor, at=at)
+    return made
 
 
 def _keep_version(report: Report, document: Mapping[str, Any], signed: Signed, at: datetime) -> events.ReportPublished:

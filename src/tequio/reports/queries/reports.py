@@ -10,6 +10,7 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.diagnostics.models import Diagnosis
 from tequio.diagnostics.vocab import DiagnosisState
+from tequio.gatherings.queries import manages
 from tequio.gatherings.vocab import State as Met
 from tequio.kit.actor import Actor
 from tequio.kit.finding import Document, Source
@@ -27,6 +28,7 @@ from tequio.reports.queries.shaping import read_plain_words
 from tequio.reports.queries.signed import read_signed
 from tequio.tracking.queries import answered_by
 from tequio.training.queries import all_workshops
+from tequio.training.reporting.queries import milestones_to_prove
 
 # A report is public only as long as the plan and the commitment that it tells of.
 _IN_SIGHT = (Q(plan=None) | Q(plan__state=Publicity.PUBLISHED)) & (
@@ -67,7 +69,7 @@ def written_by(actor: Actor, place: Jurisdiction) -> Q:
     if not isinstance(actor, Officer):
         return Q(pk__in=())
     own = Q(author=actor.institution_id) | Q(author__merged_into=actor.institution_id)
-    return Q(jurisdiction=place) & own
+    return Q(jurisdiction=place) & (own | Q(workshop__isnull=False) if manages(actor, place.pk) else own)
 
 
 def reports_for(actor: Actor, place: Jurisdiction) -> QuerySet[Report]:
@@ -122,6 +124,8 @@ def list_lacking(abouts: Iterable[str], place: Jurisdiction, actor: Actor) -> se
 def offer_milestones(report: Report, actor: Actor) -> QuerySet[Milestone]:
     """Return the milestones for which an actor may hand a report in as evidence."""
     offered = offer_own_subjects("milestone", report.jurisdiction, actor)
+    if report.workshop:
+        return offered.filter(pk__in=milestones_to_prove(report.workshop).values("pk"))
     return offered.filter(commitment=report.commitment_id) if report.commitment_id else offered
 
 

@@ -6,7 +6,7 @@ from datetime import datetime
 from types import SimpleNamespace
 
 from tequio.reports.queries.passages import mark_figures
-from tequio.reports.tests import standing_partnership, standing_proofs, standing_yearbook, worlds
+from tequio.reports.tests import standing_partnership, standing_proofs, standing_workshops, standing_yearbook, worlds
 
 
 def build(world: SimpleNamespace, at: datetime) -> None:
@@ -14,6 +14,6 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     told = worlds.write(world, worlds.begin(world, at), at, presentation="Así fue.\n- Con datos\n- Con la gente")
     world.final_report = worlds.publish(world, told, at)
     world.report_figures = mark_figures(world.final_report.draft)
-    for subject in (standing_partnership, standing_proofs, standing_yearbook):
+    for subject in (standing_partnership, standing_proofs, standing_workshops, standing_yearbook):
         subject.build(world, at)
     world.report_draft = worlds.write(world, worlds.begin(world, at), at, presentation="Así empezó.")

@@ -23,7 +23,7 @@ from tequio.gatherings.actions import add_lesson
 from tequio.gatherings.tests import worlds as gatherings
 from tequio.kit.days import keep_digits
 from tequio.kit.part import note_unused
-from tequio.paper.writing import Heading, Items, Picture, Table
+from tequio.paper.writing import Items, Picture, Table
 from tequio.plans import actions as plans
 from tequio.plans.tests import worlds as promised
 from tequio.reports.sections import accounts
@@ -34,7 +34,6 @@ from tequio.reports.sections.telling import Figure, Gap, Scope, Shot, Subchapter
 from tequio.reports.tests.worlds_busy import open_proofs
 from tequio.tracking.evaluations.actions import link_gathering
 from tequio.tracking.tests import worlds as tracking
-from tequio.training.reporting.exports import lay_report
 from tequio.training.tests import worlds as training
 from tequio.web.loom import Row, Thread
 
@@ -260,21 +259,29 @@ def test_cost_no_more_queries_for_more_workshops_pledges_and_photographs(world: 
 
 
 @pytest.mark.postgres
-def test_say_of_a_workshop_all_that_its_frozen_report_says(world: Any, at: datetime) -> None:
-    held = training.announced(world, at, commitment=world.lab)
+def test_tell_a_workshop_in_sentences_with_only_its_public_materials(world: Any, at: datetime) -> None:
+    stage = training.cycle(world, at).stages.first()
+    held = training.announced(world, at, commitment=world.lab, stage=stage, facilitator="Dirección de Formación")
     training.material(world, at, held)
     training.material(world, at, held, title="Láminas SECRETAS", publish=False)
-    frozen = training.report(world, held, at, tasks=[{"text": "Repetirlo", "owner": world.institutions.culture}])
+    training.report(world, held, at, tasks=[{"text": "Repetirlo", "owner": world.institutions.culture}])
     held.gathering.refresh_from_db()
 
     told = tell(replace(world.scope, workshop=held), *WORKSHOP)
 
-    *_figures, credit = lacking = [
-        one for one in keep_digits(lay_report)(frozen) if one not in told and not isinstance(one, Heading)
-    ]
-    assert len(lacking) == 2, "the table of figures, which are figures here, and the credit, which every report has"
-    assert "Área de formación" in credit.text
-    assert read_figures(told) == {"institutions": "2", "people": "49", "hours": "2", "lessons": "1"}
+    said = (
+        "el 15 de febrero de 2024",
+        "saber qué son los datos abiertos.",
+        f"del compromiso «{world.lab.title}»",
+        "etapa 1 de «Primer ciclo»",
+        "a cargo de la Dirección de Formación.",
+        "27 mujeres y 22 hombres.",
+        "estas 2 instituciones",
+        "Repetirlo",
+        "Láminas del taller",
+    )
+    assert [one for one in said if one not in repr(told)] == []
+    assert read_figures(told).items() >= {"institutions": "2", "people": "49", "hours": "2", "lessons": "1"}.items()
     assert "SECRET" not in repr(told)
     assert [one.says for one in keep(Gap, told)] == ["Su galería no tiene imágenes."]
 

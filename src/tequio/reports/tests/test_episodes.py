@@ -249,7 +249,7 @@ def test_a_workshop_tells_no_more_than_its_state_allows(world: SimpleNamespace, 
     assert printed(tell("workshop_presentation", scope)) == "[]"
     scope.workshop.gathering.state = "announced"
     assert [
-        "Announced" in printed(tell("workshop_presentation", one)) for one in (scope, without(scope, "gatherings"))
+        "was announced" in printed(tell("workshop_presentation", one)) for one in (scope, without(scope, "gatherings"))
     ] == [True, False]
     for name in ("people", "reflections", "materials"):
         assert len(gaps(tell(f"workshop_{name}", scope))) == 1

@@ -5,12 +5,14 @@ from __future__ import annotations
 from functools import partial
 from typing import Any
 
+from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.db.models import Q
 from django.http import Http404, HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import gettext_lazy
 from django.views.decorators.http import require_safe
 
 from tequio.kit.policy import require
@@ -26,6 +28,8 @@ from tequio.web.forms import posted
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.ways import Link
+
+_NOTHING = gettext_lazy("There is nothing public here yet about which you could write this report.")
 
 
 @login_required
@@ -56,20 +60,26 @@ def begin_report(request: Request, kind: str) -> HttpResponse:
         raise Http404
     place, about = request.jurisdiction, request.GET.get("de", "")
     require(policies.can_choose_kind(request.actor, place, chosen))
+    if chosen.about == "workshop" and request.method == "GET":
+        return _lead_to_workshops(request)
     days = [request.GET.get(name, "") for name in ("desde", "hasta")]
     form = forms.BeginForm(posted(request), kind=chosen, place=place, actor=request.actor, about=about, days=days)
-    nothing = _("There is nothing public here yet about which you could write this report.")
     return answer_form(
         request,
         form,
         partial(_begin_and_collect, jurisdiction=place, kind=kind, is_later=chosen.is_long),
         title=chosen.name,
         lede=chosen.purpose,
-        obstacle=nothing if "about" in form.fields and not form.things else "",
+        obstacle=_NOTHING if "about" in form.fields and not form.things else "",
         button=_("Create the draft"),
         back=Link(_("Write a report"), reverse("reports:choose", args=[place.slug])),
         then=lambda report: redirect(report.draft_url),
     )
+
+
+def _lead_to_workshops(request: Request) -> HttpResponse:
+    messages.info(request, _("A workshop has one report, which is written from its page. Choose the workshop."))
+    return redirect("training:workshops", request.jurisdiction.slug)
 
 
 def _begin_and_collect(**asked: Any) -> Report:

@@ -21,7 +21,6 @@ from tequio.reports.queries.documents import is_news
 from tequio.reports.queries.obstacles import check_draft
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.views.finding import back_to_draft, find_own_report, find_report
-from tequio.tracking.actions import submit_evidence
 from tequio.web.forms import posted, read_obstacle
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages
@@ -79,7 +78,7 @@ def offer_report(request: Request, public_id: str) -> HttpResponse:
     return answer_form(
         request,
         form,
-        submit_evidence,
+        lambda actor, at, **piece: actions.hand_in_report(report=report, piece=piece, actor=actor, at=at),
         title=_("Hand it in as evidence"),
         obstacle=form.obstacle,
         lede=_("Choose the milestone of a published commitment. The PDF goes with its title, credit and licence."),

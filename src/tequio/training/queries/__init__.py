@@ -25,6 +25,9 @@ panels: Slot[[Workshop, Actor, datetime], Panel | None] = Slot("training.panels"
 tools: Slot[[Workshop], Sequence[Link]] = Slot("training.tools")
 # More sections of the report's PDF, each from its heading on. They are public for ever.
 report_sections: Slot[[Workshop], Sequence[Block]] = Slot("training.report_sections")
+# The page on which a room above writes the report of a workshop, and that report as a PDF once it is public.
+report_forms: Slot[[Workshop], str] = Slot("training.report_forms")
+report_files: Slot[[Workshop], bytes | None] = Slot("training.report_files")
 # Told of a new workshop and of the one that it is a copy of: each subject brings along what it keeps of that.
 copiers: Slot[[Workshop, Workshop, Actor, datetime], None] = Slot("training.copiers")
 
@@ -55,7 +58,7 @@ def workshop_of(gathering: Gathering) -> Workshop | None:
     """Return the workshop that a gathering is, as it stands now; no query for another kind."""
     if gathering.kind != Kind.WORKSHOP:
         return None
-    found = Workshop.objects.select_related("stage__cycle").filter(gathering=gathering).first()
+    found = Workshop.objects.select_related("stage__cycle", "report__pdf").filter(gathering=gathering).first()
     if found:
         found.gathering = gathering
     return found

@@ -58,18 +58,22 @@ def tell_workshop(plan: Any, told: Told, who: Told) -> None:
 
 
 def tell_workshop_report(plan: Any, told: Told, who: Told) -> None:
-    """Report on a workshop with what its door counted, or with typed counts; hand it in for its milestone."""
+    """Report on a workshop with what its door counted, or with typed counts; with a credit, as a frozen PDF."""
     held = workshops_of(plan.jurisdiction, who["actor"]).get(gathering__title=told["title"])
     met = held.gathering
     counts = offer_counts(met) or told["counts"]
-    said = {name: told[name] for name in ("summary", "credit", "licence")} | {
+    said: dict[str, Any] = {
+        "summary": told["summary"],
         "attendance": [{"sector": sector, **row} for sector, row in counts.items()],
         "minute": {"parties": "\n".join(queries.offer_institutions(held))},
         "moments": [],
         "lessons": [{"kind": "recommendation", "text": text} for text in told["recommendations"]],
         "revision": met.revision,
     }
-    report = report_workshop(gathering=met, told=said, **who)
+    if "credit" not in told:
+        report_gathering(gathering=met, **said, **who)
+        return
+    report = report_workshop(gathering=met, told=said | {name: told[name] for name in ("credit", "licence")}, **who)
     if "milestone" in told:
         submit_evidence(
             **queries.describe_evidence(report, queries.milestones_to_prove(held)[told["milestone"] - 1]), **who

@@ -1,4 +1,4 @@
-"""The frozen report of a workshop."""
+"""The frozen report of a workshop, where `reports` does not write it: in earlier releases, or without that part."""
 
 from __future__ import annotations
 

@@ -8,7 +8,7 @@ from typing import Any
 
 from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
-from django.db.models import F, QuerySet, Sum
+from django.db.models import Exists, F, Q, QuerySet, Sum
 from django.utils import translation
 from django.utils.translation import gettext as _
 
@@ -136,9 +136,9 @@ def lay_materials(workshop: Workshop) -> Iterator[Block]:
 
 def milestones_to_prove(workshop: Workshop) -> QuerySet[Milestone]:
     """Return the milestones of the commitments that a workshop serves; without any, all public ones of its place."""
-    served = list(commitments_served(workshop.gathering)) or commitments_to_serve(workshop.jurisdiction)
-    found = Milestone.objects.filter(commitment__in=served).select_related("commitment__plan__jurisdiction")
-    return found.order_by("commitment_id", "order", "pk")
+    served, public = commitments_served(workshop.gathering), commitments_to_serve(workshop.jurisdiction)
+    found = Milestone.objects.filter(Q(commitment__in=served) | ~Exists(served), commitment__in=public)
+    return found.select_related("commitment__plan__jurisdiction").order_by("commitment_id", "order", "pk")
 
 
 def describe_evidence(report: Report, milestone: Milestone) -> dict[str, Any]:

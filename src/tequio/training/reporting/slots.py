@@ -12,6 +12,7 @@ from tequio.gatherings.queries import Host, Panel
 from tequio.kit.actor import Actor
 from tequio.kit.dataset import open_tables
 from tequio.kit.dictionary import dictionaries
+from tequio.kit.part import leads_on
 from tequio.kit.requirement import standings
 from tequio.tracking.queries.counts import counters
 from tequio.tracking.vocab import NO_MILESTONE
@@ -44,8 +45,15 @@ def host_workshop(gathering: Gathering) -> Host | None:
         edit_url=workshop.address("edit"),
         list_fields=partial(forms.list_report_fields, workshop),
         report=_publish_report,
-        read_pdf=partial(queries.read_pdf, workshop),
+        read_pdf=lambda: queries.read_pdf(workshop) or next(filter(None, training.report_files.ask(workshop)), None),
+        find_report_form=partial(_find_report_form, workshop),
     )
+
+
+def _find_report_form(workshop: Workshop) -> str:
+    """Without the part of reports, or with a PDF that was frozen here, the gathering's own form stays."""
+    url = next(filter(leads_on, training.report_forms.ask(workshop)), "")
+    return url if url and not queries.report_of(workshop) else ""
 
 
 def _publish_report(*, gathering: Gathering, actor: Actor, at: datetime, **told: Any) -> None:
@@ -55,7 +63,7 @@ def _publish_report(*, gathering: Gathering, actor: Actor, at: datetime, **told:
 def show_report(workshop: Workshop, actor: Actor, at: datetime) -> Panel | None:
     """Give the figures of a reported workshop, its PDF, and what that proves."""
     del at
-    if not (workshop.gathering.is_reported and (report := queries.report_of(workshop))):
+    if not (workshop.gathering.is_reported and (report := getattr(workshop, "report", None))):
         return None
     told = {
         "report": report,

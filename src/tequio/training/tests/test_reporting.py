@@ -1,4 +1,4 @@
-"""The report of a workshop…"""
+"""The frozen report of a workshop, where `reports` does not write it…"""
 
 from __future__ import annotations
 
@@ -29,6 +29,7 @@ from tequio.tracking.models import Evidence
 from tequio.tracking.tests import worlds as tracking
 from tequio.training import demo
 from tequio.training.models import Workshop
+from tequio.training.queries import report_forms
 from tequio.training.reporting import queries
 from tequio.training.seating.queries import read_room
 from tequio.training.tests import worlds
@@ -37,7 +38,8 @@ from tests.changed import ROOT
 
 
 @pytest.fixture
-def world(db: None, at: datetime) -> Iterator[Any]:
+def world(db: None, at: datetime, monkeypatch: pytest.MonkeyPatch) -> Iterator[Any]:
+    monkeypatch.setattr(report_forms, "ask", lambda _workshop: [])
     made = tracking.nuevo_leon(at)
     with clock.frozen(at):
         made.browser = door.browser(made.coordination)
@@ -194,10 +196,11 @@ def test_is_told_by_the_demo(world: Any) -> None:
     files = [ROOT / "demo" / folder / "nuevo-leon.json" for folder in ("workshops", "seating")]
     story = [line for one in files for line in json.loads(one.read_bytes())]
     story = [["2025-01-10" if day.startswith("-") else day, *rest] for day, *rest in story]
+    frozen = {"milestone": 1, "credit": "Formación", "licence": "cc-by-4.0"}
     for day, _who, what, told, *_rest in sorted(story, key=lambda line: line[0]):
         if what in demo.TELLERS:
             who = {"actor": world.coordination, "at": datetime.fromisoformat(f"{day}T17:00Z")}
-            demo.TELLERS[what](world.plan, told | ({"milestone": 1} if told.get("recommendations") else {}), who)
+            demo.TELLERS[what](world.plan, told | (frozen if told.get("recommendations") else {}), who)
 
     assert [read_matrix()[1][name] for name in ("on", "institutions", "people")] == ["2024-05-30", "13", "49"]
     assert Evidence.objects.filter(file__is_private=False).count() == 1

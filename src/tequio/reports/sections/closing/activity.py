@@ -21,6 +21,7 @@ from tequio.paper.writing import Heading, Items, Paragraph, table
 from tequio.plans.models import Commitment, Milestone
 from tequio.reports.sections.closing import lessons, meeting, steps
 from tequio.reports.sections.closing.wording import lay_pairs, noon_of, of_commitment, take_blocks
+from tequio.reports.sections.closing.workshop import find_proven_gatherings
 from tequio.reports.sections.prose import (
     lay_prose,
     say_purpose,
@@ -164,7 +165,8 @@ def _read_held(scope: Scope, commitment: Commitment) -> list[Gathering]:
     rows = tracking.leaves_of(commitment, at=noon_of(scope))
     others = [(row.milestone.begins_on or date.min, row.ends_on or date.max) for row in rows if row.milestone != leaf]
     pieces = [one.piece for one in steps.read_proof(Q(milestone=leaf))]
-    proven = find_reported_gatherings([one.file.original_id for one in pieces if one.file])
+    hashes = [one.file.original_id for one in pieces if one.file]
+    proven = find_reported_gatherings(hashes) | find_proven_gatherings(hashes)
 
     def is_its_own(met: Gathering) -> bool:
         first, last = days_of(met)

@@ -1,23 +1,29 @@
-"""The report of a workshop (R176): what its frozen PDF says, in chapters, and with its pictures."""
+"""The report of a workshop (R176, source 003): why and when, who came, what was done, what it left."""
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Iterator
+from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import wraps
 
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from tequio.files import queries as files
-from tequio.gatherings.queries.laying import lay_lessons, lay_what, lay_when, lay_who
-from tequio.paper.writing import Heading, Items
+from tequio.gatherings.queries import Headcount, headcount
+from tequio.gatherings.queries.laying import lay_lessons, lay_who
+from tequio.paper.writing import Heading, Items, Paragraph, Table, table
 from tequio.people.queries import Visitor
-from tequio.reports.sections.closing.wording import lay_pairs, point_to, say_span, take_blocks
-from tequio.reports.sections.saying import join_lines, uses_part, write_address
-from tequio.reports.sections.telling import Figure, Gap, Scope, Section, Shot, Told
+from tequio.reports.models import Report
+from tequio.reports.sections.closing.meeting import lay_gathering
+from tequio.reports.sections.closing.wording import take_blocks
+from tequio.reports.sections.prose import lay_prose, say_when, write_sentence
+from tequio.reports.sections.saying import cite_page, join_lines, uses_part, write_address
+from tequio.reports.sections.telling import Figure, Gap, Proof, Scope, Section, Shot, Source, Told
 from tequio.training.cards.queries import cards_of, pictures_of
+from tequio.training.library.queries import public_materials
 from tequio.training.models import Workshop
 from tequio.training.queries import report_sections
-from tequio.training.queries.workshops import commitments_served
+from tequio.training.queries.workshops import commitments_served, read_programme, say_speakers
 from tequio.training.reporting import queries as reporting
 
 
@@ -36,50 +42,102 @@ def of_workshop(tell: Callable[[Workshop], Iterable[Told]]) -> Section:
 
 @of_workshop
 def tell_frame(workshop: Workshop) -> Iterator[Told]:
-    """Say what for, when and where, and of which cycle and plan it is a part."""
+    """Say when, where and what for, and of which commitment and cycle it is a part."""
     met = workshop.gathering
-    yield from take_blocks((*lay_when(met), reporting.lay_terms(workshop)))
-    plans = dict.fromkeys(one.plan for one in commitments_served(met).select_related("plan"))
-    said = "; ".join(f"{one.name} ({say_span(one.start, one.end, one.precision)})" for one in plans)
-    yield from lay_pairs((_("Action plan"), said), (_("State"), not met.is_reported and met.get_state_display()))
-    yield point_to(met.get_absolute_url())
-    if stage := workshop.public_stage:
-        yield Heading(f"{stage.cycle.title} ({stage.cycle.year})")
-        yield Items(tuple(one.title for one in stage.cycle.stages.all()), is_numbered=True)
+    yield from lay_gathering(met)
+    served = _("It is part of the commitment “%(title)s”, of the plan “%(plan)s”, which runs %(when)s.")
+    yield from lay_prose(
+        *(
+            served % {"title": one.title, "plan": plan.name, "when": say_when(plan.start, plan.end, plan.precision)}
+            for one in commitments_served(met).select_related("plan")
+            for plan in [one.plan]
+        ),
+        _say_stage(workshop),
+    )
+    yield cite_page(met, met.title)
+
+
+def _say_stage(workshop: Workshop) -> str:
+    if not (stage := workshop.public_stage):
+        return ""
+    cycle = stage.cycle
+    stages = [_("“%(value)s”") % {"value": one} for one in cycle.stages.all()]
+    said = _("It belongs to stage %(n)s of “%(cycle)s” (%(year)s), which is made up of %(stages)s.")
+    return write_sentence(said, n=stage.order, cycle=cycle.title, year=str(cycle.year), stages=stages)
 
 
 @of_workshop
 def tell_people(workshop: Workshop) -> Iterator[Told]:
-    """Say which institutions came, and how many people."""
+    """Say whom it was for, who gave it, how many people came and from which institutions."""
     met = workshop.gathering
     if not met.is_reported:
         yield _miss(workshop, _("Nobody has reported on “%(title)s”.") % {"title": met.title})
         return
     yield from (Figure(key, words, value) for key, (value, words) in reporting.name_figures(workshop).items())
-    yield from (one for one in take_blocks(lay_who(met)) if not isinstance(one, Heading))  # the chapter has one
+    count, facilitator, university = headcount(met), workshop.facilitator, workshop.university
+    yield from lay_prose(
+        _("It was meant for this audience: %(audience)s") % {"audience": workshop.audience},
+        facilitator and write_sentence(_("Its facilitation was in the hands of %(who)s."), who=facilitator),
+        university and write_sentence(_("It was held together with %(who)s."), who=university),
+        _say_sexes(count),
+    )
+    if len(count.rows) > 1:
+        yield Proof(_("Attendance by sector and sex"), tuple(one for one in lay_who(met) if isinstance(one, Table)))
+    if parties := met.minute.get("parties"):
+        said = ngettext("This institution took part:", "These %(n)s institutions took part:", len(parties))
+        yield from (Paragraph(said % {"n": len(parties)}), Items(tuple(parties)))
+
+
+def _say_sexes(count: Headcount) -> str:
+    """Only what the page of the workshop says too: the door's small groups were joined before that."""
+    women, men, other, unsaid = (count.totals[name] for name in ("women", "men", "other", "unsaid"))
+    if unsaid == count.total:
+        return write_sentence(ngettext("One person came.", "%(n)s people came.", unsaid), n=unsaid)
+    groups = (
+        (women, ngettext("%(n)s woman", "%(n)s women", women)),
+        (men, ngettext("%(n)s man", "%(n)s men", men)),
+        (other, ngettext("%(n)s person of another identity", "%(n)s people of another identity", other)),
+        (unsaid, ngettext("%(n)s person whose sex is not told", "%(n)s people whose sex is not told", unsaid)),
+    )
+    told = [write_sentence(said, n=n) for n, said in groups if n]
+    return write_sentence(_("The group was made up of %(groups)s."), groups=told)
 
 
 @of_workshop
 def tell_course(workshop: Workshop) -> Iterator[Told]:
-    """Say what was planned, what happened, and with which data."""
-    yield from take_blocks(reporting.lay_programme(workshop))
-    if workshop.gathering.is_reported:
-        yield from take_blocks(lay_what(workshop.gathering))
+    """Say what was done in which order, who spoke, and with which data the teams worked."""
+    if lines := read_programme(workshop):
+        columns = (
+            (_("Hour"), 1, [one.begins for one in lines]),
+            (_("What is done"), 5, [one.segment.title for one in lines]),
+            (
+                _("Who speaks"),
+                4,
+                [", ".join(filter(None, (one.segment.role, one.segment.organisation))) for one in lines],
+            ),
+        )
+        heads, shares, cells = zip(*(one for one in columns if any(one[2])), strict=True)
+        yield from (Heading(_("Programme")), table(heads, list(zip(*cells, strict=True)), shares))
+        if speakers := say_speakers(lines):
+            yield Paragraph(speakers, "note")
     if cards := list(cards_of(workshop, Visitor())):
-        yield Heading(_("Data cards"))
-        yield Items(tuple(join_lines(one.topic, one.question, one.version.dataset.title) for one in cards))
+        yield from (Heading(_("Data cards")), Paragraph(_("The teams worked with these questions and data:")))
+        yield Items(tuple(join_lines(str(one), one.version.dataset.title) for one in cards))
 
 
 @of_workshop
 def tell_reflections(workshop: Workshop) -> Iterator[Told]:
-    """Say what was learned and recommended, and what other parts of the site add: the survey, the gallery."""
+    """Say what was learned and recommended; the annex has what other parts of the site add, such as the survey."""
     lessons = list(workshop.gathering.lessons.public().select_related("owner"))
     if lessons:
         yield Figure("lessons", _("What was learned"), str(len(lessons)), is_shown=False)
     else:
         yield _miss(workshop, _("Nobody has written down what was learned."))
     yield from take_blocks(lay_lessons(lessons))
-    yield from take_blocks(block for section in report_sections.ask(workshop) for block in section)
+    for section in report_sections.ask(workshop):
+        match section:
+            case [Heading() as heading, *blocks] if heading.text != _("What the teams built"):  # that has its chapter
+                yield Proof(heading.text, tuple(one for one in blocks if isinstance(one, Paragraph | Table)))
 
 
 @of_workshop
@@ -92,17 +150,31 @@ def tell_gallery(workshop: Workshop) -> Iterator[Told]:
             yield Shot(
                 one.file.public_id, one.alt, one.card.topic if one.card and one.card.is_public else "", one.credit
             )
-    if not seen:
-        yield _miss(workshop, _("Its gallery has no picture."))
+    if seen:
+        yield Source(write_address(workshop.address("gallery")), _("Gallery"))
+    else:
+        yield Gap(_("Its gallery has no picture."), write_address(workshop.address("gallery")))
 
 
 @of_workshop
 def tell_materials(workshop: Workshop) -> Iterator[Told]:
-    """Say where its materials are, whose they are, and what others may do with them."""
-    found = list(take_blocks(reporting.lay_materials(workshop)))
-    yield from (one for one in found if one != Heading(_("Materials")) or len(found) > 2)  # the chapter says so
-    if not found:
+    """Link its materials, and say whose they are and what others may do with them."""
+    found = tuple(
+        join_lines(one.title, write_address(one.get_absolute_url()), f"{one.credit} · {one.get_licence_display()}")
+        for one in public_materials().filter(workshops=workshop)
+    )
+    if found:
+        yield from (Paragraph(_("Anybody can read these materials, and use them as their licence says:")), Items(found))
+    else:
         yield _miss(workshop, _("It has no public materials."))
+    if addresses := workshop.gathering.addresses:
+        yield Proof(_("Photographs, recordings and documents"), (Items(tuple(addresses)),))
+
+
+def find_proven_gatherings(hashes: Collection[str]) -> set[int]:
+    """Return the gatherings of which some files are the workshop's report, in any of its versions."""
+    found = Report.objects.exclude(workshop=None).values_list("workshop__gathering", "proofs") if hashes else ()
+    return {met for met, proofs in found if not set(proofs).isdisjoint(hashes)}
 
 
 def _miss(workshop: Workshop, says: str) -> Gap:
