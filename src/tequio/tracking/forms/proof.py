@@ -122,7 +122,7 @@ class ProofForm(ReportForm):
     def describe(self, row: queries.LeafRow) -> None:
         """Fit the form to how its milestone stands: a place for each kind that it lacks, if those are several."""
         status = row.status if row.is_confirmed else ""
-        self.initial |= {"status": status, "shown": status, "value": row.value}
+        self.initial.update(status=status, shown=status, value=row.value)
         if row.is_undated:
             why = _("It was noted as finished without a day. This day decides whether it was on time.")
             self["happened_on"].label, self["happened_on"].help_text = _("Day it was finished"), why

@@ -30,7 +30,7 @@ _DAY = forms.DateInput(attrs={"type": "date"}, format="%Y-%m-%d")
 class QuickReportForm(RefusableForm):
     """How a milestone stands, in the row of a list."""
 
-    SCREENED = ("note",)
+    SCREENED: tuple[str, ...] = ("note",)
 
     status = forms.ChoiceField(label=_("How it stands"), choices=Status.choices)
     value = NumberField(label=_("Value reached"), required=False, min_value=0, decimal_places=2, max_digits=14)
