@@ -7,7 +7,6 @@ from typing import Any
 
 from django import forms
 from django.http import QueryDict
-from django.utils.html import escape
 from django.utils.translation import gettext as _
 
 from tequio.drafting.exercises.models import Solution
@@ -30,7 +29,7 @@ class SolutionsForm(RefusableForm):
             box.is_needed = True  # type: ignore[attr-defined]
             if one.anchor in kept and kept[one.anchor].asked != one.text:
                 said = _("When it was answered, this exercise said: “%(text)s”")
-                box.help_text = escape(said % {"text": kept[one.anchor].asked})
+                box.help_text = said % {"text": kept[one.anchor].asked}
             self.fields[one.anchor] = box
         self.boxes = [(one, self[one.anchor]) for one in exercises]
 

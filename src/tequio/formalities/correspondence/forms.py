@@ -6,7 +6,7 @@ from typing import TYPE_CHECKING, Any
 
 from django import forms
 from django.db.models import QuerySet
-from django.utils.html import escape
+from django.utils.safestring import mark_safe
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 
@@ -147,7 +147,7 @@ class DraftForm(WordsForm):
             around = words.quote_placeholder(name, [said["text"], *said.values()])
             self.fields[_FILLING + name] = forms.CharField(
                 label=written[0].upper() + written[1:],
-                help_text=escape(around),
+                help_text=around,
                 widget=forms.TextInput if around else list_box(3),
             )
         if not more.get("letter"):
@@ -254,7 +254,8 @@ class UnitForm(ValuesForm):
 
     name = forms.CharField(label=_("Name of the unit"))
     pattern = forms.CharField(
-        label=_("How its folios are written"), help_text=_("For example: <code>SGA/DG/{folio}/{año}</code>")
+        label=_("How its folios are written"),
+        help_text=mark_safe(_("For example: <code>SGA/DG/{folio}/{año}</code>")),
     )
     digits = NumberField(label=_("Digits of the folio, with zeros before"), is_whole=True, min_value=1, max_value=6)
     first_number = NumberField(
@@ -274,7 +275,7 @@ class TemplateForm(ValuesForm):
     addressee = forms.CharField(label=_("To whom it is addressed"), widget=list_box(2), required=False)
     text = forms.CharField(
         label=_("What the letter says"),
-        help_text=_("Write between braces what changes from letter to letter: <code>{sede}</code>"),
+        help_text=mark_safe(_("Write between braces what changes from letter to letter: <code>{sede}</code>")),
         widget=forms.Textarea(attrs={"rows": 9}),
     )
     legal_basis = forms.CharField(label=_("Legal basis"), widget=list_box(2), required=False)

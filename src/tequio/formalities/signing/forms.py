@@ -12,6 +12,7 @@ from allauth.mfa.base.forms import ReauthenticateForm
 from allauth.mfa.models import Authenticator
 from django import forms
 from django.conf import settings
+from django.utils.safestring import mark_safe
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext_lazy
 from django.views.decorators.debug import sensitive_variables
@@ -114,7 +115,7 @@ class KeyForm(_SigningForm):
     )
     key = BytesField(
         label=_("Your private key"),
-        help_text=_("The file that ends in <code>.key</code>."),
+        help_text=mark_safe(_("The file that ends in <code>.key</code>.")),
         accept=".key,.pem,.p12,.pfx",
         most=MOST_KEY_BYTES,
     )

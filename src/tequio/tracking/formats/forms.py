@@ -6,7 +6,6 @@ from collections.abc import Iterable, Mapping
 from typing import Any
 
 from django import forms
-from django.utils.html import conditional_escape
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.articles import fill_sentence
@@ -44,7 +43,7 @@ class AdoptForm(RefusableForm):
             said = _("It names %(name)s, which is not the institution of this axis. The document says: “%(text)s”")
             self.fields[one.key] = forms.CharField(
                 label=f"{one.axis} · {one.indicator}",
-                help_text=conditional_escape(fill_sentence(said, {"name": one.foreign, "text": one.said})),
+                help_text=fill_sentence(said, {"name": one.foreign, "text": one.said}),
                 initial=one.suggestion,
                 widget=forms.Textarea(attrs={"rows": 2}),
                 max_length=2000,

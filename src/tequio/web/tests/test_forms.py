@@ -7,7 +7,9 @@ from django import forms
 from django.contrib.messages import get_messages
 from django.contrib.messages.storage.cookie import CookieStorage
 from django.http import HttpRequest
+from django.template.loader import render_to_string
 from django.test import RequestFactory
+from django.utils.html import format_html
 
 from tequio.kit.policy import Denied, Refused
 from tequio.web.forms import RefusableForm, posted, showing_refusals
@@ -68,3 +70,14 @@ def test_what_a_button_without_a_form_was_refused_is_a_message() -> None:
 def test_a_form_that_was_sent_empty_was_sent() -> None:
     assert NameForm(posted(RequestFactory().post("/"))).errors
     assert not NameForm(posted(RequestFactory().get("/", {"name": "Ana"}))).is_bound
+
+
+def test_the_help_of_a_field_is_text_unless_it_is_marked() -> None:
+    class HelpedForm(RefusableForm):
+        typed = forms.CharField(help_text="En <b>Ixtlán</b>")
+        ours = forms.CharField(help_text=format_html("<code>{}</code>", ".key"))
+
+    shown = render_to_string("components/form.html", {"form": HelpedForm()})
+
+    assert "En &lt;b&gt;Ixtlán&lt;/b&gt;" in shown
+    assert "<code>.key</code>" in shown
