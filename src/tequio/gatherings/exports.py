@@ -14,6 +14,7 @@ from tequio.gatherings.queries.laying import lay_what, lay_when, lay_who
 from tequio.kit.days import write_digits
 from tequio.paper import typeset
 from tequio.paper.writing import Block, Heading, Items, Paper, table
+from tequio.people.queries import make_letterhead
 
 
 def write_report(gathering: Gathering) -> bytes:
@@ -24,6 +25,7 @@ def write_report(gathering: Gathering) -> bytes:
         dated=gathering.on.isoformat(),
         header=f"{gathering.jurisdiction.name} · {gathering.report_name}",
         footer=gathering.report_name,
+        letterhead=make_letterhead(gathering.jurisdiction, institution=gathering.answerer),
         blocks=(*lay_when(gathering), *lay_who(gathering), *lay_what(gathering), *_lay_leavings(gathering)),
         address=f"{settings.BASE_URL}{gathering.get_absolute_url()}",
     )

@@ -12,6 +12,7 @@ from tequio.files.vocab import LICENCE_URL, Licence
 from tequio.gatherings.queries.laying import lay_lessons, lay_what, lay_when, lay_who
 from tequio.paper import typeset
 from tequio.paper.writing import Block, Heading, Paper, Paragraph, table
+from tequio.people.queries import make_letterhead
 from tequio.training.queries import report_sections
 from tequio.training.reporting.models import Report
 from tequio.training.reporting.queries import lay_materials, lay_programme, lay_terms, list_figures
@@ -53,6 +54,7 @@ def typeset_report(report: Report, blocks: Sequence[Block]) -> bytes:
                 (met.jurisdiction.name, report.workshop.get_activity_display(), _("Report of the activity"))
             ),
             footer=version,
+            letterhead=make_letterhead(met.jurisdiction, institution=met.answerer),
             blocks=(*blocks, Paragraph(f"{version} {report.reason}".strip(), "note")),
             address=f"{settings.BASE_URL}{met.get_absolute_url()}",
         )

@@ -58,8 +58,10 @@ def find_with_last_signers(workshops: QuerySet[Workshop], public_id: str) -> tup
         organiser=Coalesce(OuterRef("gathering__convener_id"), 0),
     )
     last = Subquery(lists.order_by("-pk").values("document")[:1])
-    found = get_object_or_404(workshops.select_related("gathering__seating").annotate(last=last), public_id=public_id)
-    return found, [one["post"] for one in json.loads(found.last or "{}").get("signers", ())]
+    found = get_object_or_404(
+        workshops.select_related("gathering__seating").annotate(last_list=last), public_id=public_id
+    )
+    return found, [one["post"] for one in json.loads(vars(found)["last_list"] or "{}").get("signers", ())]
 
 
 def read_signers(says: Mapping[str, Any]) -> tuple[tuple[str, str, str], ...]:
