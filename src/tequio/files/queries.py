@@ -41,7 +41,7 @@ from tequio.kit.cache import is_empty
 from tequio.kit.crawl import Brought
 from tequio.kit.slot import Slot
 from tequio.record.queries.beside import PublicFile
-from tequio.web.returning import PictureStore
+from tequio.web.richtext import PictureStore
 
 
 @dataclass(frozen=True)

@@ -53,7 +53,7 @@ def tell_report(plan: ActionPlan, told: _Told, who: _Told) -> None:
     asked: dict[str, Any] = {"kind": told["kind"], "about": about, "details": told.get("details"), **days}
     report = actions.begin_report(jurisdiction=place, **asked, **who)
     for key, text in told["words"].items():
-        actions.write_passage(report=report, key=key, text=text, **who)
+        actions.write_passage(report=report, key=key, text=text, is_rich=True, **who)
     if "photographs" in told:
         _place_photographs(report, told["photographs"], who)
     if told.get("publish"):
@@ -151,7 +151,7 @@ def draw_people(count: int, mark: str) -> bytes:
         pen.rectangle((x, y, x + 110, y + 110), _DYES[(note * 3 + count) % 4])
     for row, (seated, edge, size) in enumerate(((count - count // 2, 1080, 92), (count // 2, 1440, 112))):
         for place in range(seated):
-            x, top = 160 + 2080 * (place + 0.5) / seated, edge - size * (1.7 + (place + row) % 3 / 6)
+            x, top = 160 + 1040 * (2 * place + 1) // seated, edge - size * (1.7 + (place + row) % 3 / 6)
             pen.rounded_rectangle(
                 (x - size, top, x + size, edge + 40), size * 0.7, _DYES[(place + row * 2 + count) % 4]
             )

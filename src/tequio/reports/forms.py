@@ -17,6 +17,7 @@ from tequio.evidence.vocab import EvidenceKind
 from tequio.files import queries as files
 from tequio.files.vocab import CREDIT_LENGTH, TITLE_LENGTH, Consent, Licence
 from tequio.kit.actor import Actor
+from tequio.paper.changes import Change
 from tequio.people.models import Jurisdiction
 from tequio.people.vocab import Publicity
 from tequio.plans.models import Milestone
@@ -32,7 +33,7 @@ from tequio.web.downloads import TYPES
 from tequio.web.editor import PictureField, RichTextarea
 from tequio.web.fields import DayInput, NumberField
 from tequio.web.forms import RefusableForm, reason_field
-from tequio.web.returning import Change, ChangesForm, EditedFileForm
+from tequio.web.returning import ChangesForm, EditedFileForm
 
 
 def _offer_things(things: Sequence[Any]) -> list[Any]:
@@ -155,7 +156,7 @@ class LayoutForm(RefusableForm):
         if not self.photos:
             return
         cover = arranging.choose_cover(every, layout)
-        covers = (*self.photos, *[cover["file"]] * bool(cover))
+        covers = (*self.photos, *([cover["file"]] if cover else ()))
         self.fields["cover"] = forms.ChoiceField(
             label=_("Cover"),
             choices=[(one, one) for one in (self.NONE, *covers)],

@@ -6,12 +6,13 @@ from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
 from tequio.kit.policy import Refused
+from tequio.paper.changes import Brought, Change
 from tequio.paper.passages import Returned
 from tequio.paper.richtext import is_same_text
 from tequio.reports.models import Draft
 from tequio.reports.queries.documents import mark_stamp, write_document
 from tequio.reports.queries.passages import find_writable, mark_text, read_words
-from tequio.web.returning import Brought, Change, find_new_pictures
+from tequio.web.returning import find_new_pictures
 
 
 def compare_passages(draft: Draft, returned: Returned) -> Brought:

@@ -5,75 +5,29 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Mapping, Sequence
-from dataclasses import dataclass, field
-from typing import Any, NamedTuple
+from collections.abc import Callable, Sequence
+from typing import Any
 
 from django import forms
 from django.core import signing
-from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
+from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils import translation
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
 from tequio.kit.policy import Refused
+from tequio.paper.changes import Brought, Change
 from tequio.paper.package import MOST_BYTES, Unreadable
 from tequio.paper.passages import Returned, read_passages
 from tequio.paper.richtext import PictureLine, list_pictures, parse_picture
 from tequio.web.editor import PICTURE_LACKS, NewPicture
 from tequio.web.forms import RefusableForm
-from tequio.web.richtext import Notes, render_text
+from tequio.web.richtext import Notes, PictureStore, render_text
 
 MOST_PICTURES = 30  # new ones in a file
 _LEFT_OUT = "left-out"
 _ENDINGS = {b"\x89": "png", b"R": "webp"}  # by their first byte; whoever keeps one examines it
-
-
-class Change(NamedTuple):
-    """A passage that the file words otherwise; `is_crossed` if somebody changed it on the site too, meanwhile.
-
-    `stamp` says with what it was compared; with `tickets`, its new pictures are taken back from where they are held.
-    """
-
-    key: str
-    heading: str
-    now: str
-    brought: str
-    is_crossed: bool
-    stamp: str
-    tickets: Mapping[str, str] = {}
-
-    @property
-    def new_pictures(self) -> list[PictureLine]:
-        """Those that the file brings in it, each once."""
-        return list(
-            {one.reference: one for one in list_pictures(self.brought) if one.reference in self.tickets}.values()
-        )
-
-
-@dataclass(frozen=True)
-class Brought:
-    """What a file would change, and what is not taken.
-
-    `strays` are passages whose place is gone; `lost` the headings of those that it lacks; `notes`
-    what a passage cannot hold; `pictures` the bytes of the new ones in the changes.
-    """
-
-    changes: list[Change]
-    strays: list[str]
-    lost: list[str]
-    notes: tuple[str, ...]
-    pictures: dict[str, bytes] = field(default_factory=dict, repr=False)
-
-
-class PictureStore(NamedTuple):
-    """How the pictures of an `owner`, a urn, are reached: `files.queries.open_picture_store` makes one."""
-
-    owner: str
-    consents: Sequence[tuple[str, Any]]
-    find_kept: Callable[[str], Mapping[str, Any]]  # those that a text names
-    find_held: Callable[[str], UploadedFile[bytes] | None]  # by its ticket
 
 
 def find_new_pictures(changes: list[Change], returned: Returned) -> dict[str, bytes]:

@@ -7,12 +7,13 @@ To type it: `editor.py`.
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from itertools import groupby
-from typing import Any
+from typing import Any, NamedTuple
 
 from django.conf import settings
+from django.core.files.uploadedfile import UploadedFile
 from django.template.loader import render_to_string
 from django.utils.html import escape, format_html, format_html_join
 from django.utils.safestring import SafeString
@@ -25,6 +26,15 @@ from tequio.paper.writing import Heading, Items, Passage
 
 _LONGEST_ADDRESS = 48
 _DEEPEST = 6  # heading of HTML
+
+
+class PictureStore(NamedTuple):
+    """How the pictures of an `owner`, a urn, are reached: `files.queries.open_picture_store` makes one."""
+
+    owner: str
+    consents: Sequence[tuple[str, Any]]
+    find_kept: Callable[[str], Mapping[str, Any]]  # those that a text names
+    find_held: Callable[[str], UploadedFile[bytes] | None]  # by its ticket
 
 
 @dataclass

@@ -40,7 +40,7 @@ from tequio.kit.policy import Refused, require
 from tequio.kit.reason import take_reason
 from tequio.kit.text import length, tidy
 from tequio.kit.versions import read_versions
-from tequio.paper.richtext import PictureLine, list_pictures, replace_pictures
+from tequio.paper.richtext import PictureLine, escape_text, list_pictures, replace_pictures
 from tequio.record.actions import audit, record
 from tequio.web.editor import NewPicture
 
@@ -53,6 +53,7 @@ def write_act(
     words: Mapping[str, str],
     revision: int | None = None,
     knows_approval: bool = False,
+    is_rich: bool = False,
     picture: NewPicture | None = None,
     picture_in: str = CLOSING,
     pictures: Mapping[str, NewPicture | None] | None = None,
@@ -61,17 +62,19 @@ def write_act(
 ) -> Act:
     """Write in some free places of a draft: opening, closing, legal_basis, or the public id of an item.
 
-    All but the legal basis are in the notation of `paper/richtext.py`; a new `picture` goes into one of them.
+    If `is_rich`, all but the legal basis are in the notation of `paper/richtext.py`; a new `picture` goes into one.
     Of the `pictures` that come with a file, by the references that the words have for them, each is kept or left out.
     Raises Refused if somebody else saved since `revision`, or if it was approved and whoever writes was not told.
     """
     act = _lock_act(session)
     require(policies.can_write_act(actor, act))
+    if not is_rich:
+        words = {place: text if place in PLAIN_PLACES else escape_text(text) for place, text in words.items()}
     if picture:
         text = {**act.words, **words}.get(picture_in, "")
         words = {**words, picture_in: picture.insert(text, _keep_picture(act, picture, actor, at).reference)}
     if pictures:
-        lines = {name: one and _keep_picture(act, one, actor, at) for name, one in pictures.items()}
+        lines = {name: _keep_picture(act, one, actor, at) if one else None for name, one in pictures.items()}
         words = {place: replace_pictures(text, lines) for place, text in words.items()}
     _check_pictures(act, words)
     new = {place: text for place, text in (act.words | _take_words(act.session, words)).items() if text}

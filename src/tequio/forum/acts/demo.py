@@ -119,7 +119,7 @@ class Retelling:
     def leave_draft(self) -> None:
         """Write the narrative of some points, and close without a vote on the act."""
         words = {self.items[point].public_id: "\n".join(lines) for point, lines in self.told["draft"].items()}
-        actions.write_act(words=words, **self.by)
+        actions.write_act(words=words, is_rich=True, **self.by)
         floor.close_session(**self.by)
 
     def approve(self, **said: Any) -> Vote | None:

@@ -6,7 +6,6 @@ from collections.abc import Collection, Iterable, Sequence
 from typing import Any
 
 from django import forms
-from django.utils.html import escape
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import pgettext, pgettext_lazy
@@ -36,9 +35,10 @@ from tequio.forum.sessions.models import Item
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE
 from tequio.kit.actor import Actor
 from tequio.kit.text import tidy
+from tequio.paper.changes import Change
 from tequio.web.editor import PictureField, RichTextarea
 from tequio.web.forms import RefusableForm, reason_field
-from tequio.web.returning import Change, ChangesForm
+from tequio.web.returning import ChangesForm
 
 
 def _make_box(label: Any, help_text: Any = "", rows: int = 3, *, required: bool = False) -> forms.CharField:
@@ -53,7 +53,7 @@ def _ask_narrative(label: Any, help_text: Any = "") -> forms.CharField:
 
 
 def _ask_basis(label: Any, found: str) -> forms.CharField:
-    hint = _("If it stays empty, the minutes cite %(basis)s. Check it against the rules.") % {"basis": escape(found)}
+    hint = _("If it stays empty, the minutes cite %(basis)s. Check it against the rules.") % {"basis": found}
     without = _("For example: article 12 of the Rules. It is filled in by itself where the body has rules in force.")
     return forms.CharField(label=label, help_text=hint if found else without, required=False, max_length=LONGEST_LINE)
 
@@ -92,7 +92,7 @@ class WordsForm(RefusableForm):
             OPENING: _ask_narrative(
                 _("Opening words"), _("Such as a welcome. The date, time and quorum are already included.")
             ),
-            **{one.public_id: _ask_narrative(begin_sentence(one.cite), escape(one.text)) for one in items},
+            **{one.public_id: _ask_narrative(begin_sentence(one.cite), one.text) for one in items},
             CLOSING: _ask_narrative(_("Closing remarks")),
             LEGAL_BASIS: _ask_legal_basis(),
         }
@@ -218,7 +218,7 @@ class SheetForm(RefusableForm):
             secretary = find_officers(act, floor).secretary
             self.initial |= act.officers | {"secretary": (secretary.key or SOMEBODY_ELSE) if secretary else NOBODY}
             if secretary and not secretary.key and secretary.institution:
-                self.fields["title"].help_text = _("If it stays empty: %(post)s.") % {"post": escape(secretary.title)}
+                self.fields["title"].help_text = _("If it stays empty: %(post)s.") % {"post": secretary.title}
             if act.kind == ActKind.NOT_HELD:
                 del self.fields["president"]
 

@@ -27,9 +27,10 @@ from tequio.forum.tests.worlds_acts import read_draft, read_words
 from tequio.forum.tests.worlds_floor import noting
 from tequio.forum.tests.worlds_governance import begin_reform
 from tequio.kit.policy import Refused
+from tequio.paper.changes import Brought
+from tequio.paper.richtext import strip_markup
 from tequio.paper.tests.shaped import paint
 from tequio.people.models import Jurisdiction
-from tequio.web.returning import Brought
 from tests.archival import find_faults
 from tests.scenarios.facts import read_text
 
@@ -100,7 +101,7 @@ def count_pictures(pdf: bytes) -> int:
 def test_its_shapes_stand_in_the_page_the_pdf_and_the_package(board: Any, keeper: Client, session: Any) -> None:
     by, street = noting(board, session, AT), Client()
     place = session.items.get(kind="specific").public_id
-    actions.write_act(words={"opening": "Bienvenida^[Breve.]", place: SHAPED}, **by)
+    actions.write_act(words={"opening": "Bienvenida^[Breve.]", place: SHAPED}, is_rich=True, **by)
     picture = add_picture(keeper, session)
     Act.objects.update(written_at=AT)
     assert keeper.get(picture.get_absolute_url()).getvalue().startswith(b"\x89PNG")
@@ -142,7 +143,7 @@ def test_what_was_stored_as_plain_text_keeps_its_signs_and_its_approval(board: A
     for _twice in range(2):
         said = read_words(read_draft(session))
         assert (plain in said, "el art. *2*." in said) == (True, True)
-        actions.write_act(words={"closing": "**Gracias**"}, knows_approval=True, **by)
+        actions.write_act(words={"closing": "**Gracias**"}, is_rich=True, knows_approval=True, **by)
     assert "\nGracias\n" in said
 
 
@@ -151,7 +152,7 @@ def test_changed_narrative_comes_back_from_word_and_a_changed_count_does_not(
     board: Any, keeper: Client, session: Any
 ) -> None:
     places = {one.kind: one.public_id for one in session.items.all()}
-    actions.write_act(words={places["specific"]: SHAPED}, **noting(board, session, AT))
+    actions.write_act(words={places["specific"]: SHAPED}, is_rich=True, **noting(board, session, AT))
     add_picture(keeper, session)
     before, file = queries.find_act(session).words, download(keeper, session)
     untouched = bring(keeper, session, file).context
@@ -173,12 +174,12 @@ def test_changed_narrative_comes_back_from_word_and_a_changed_count_does_not(
 def test_a_file_undoes_nothing_that_was_written_or_approved_meanwhile(board: Any, keeper: Client, session: Any) -> None:
     by, file = noting(board, session, AT), download(keeper, session)
     type_below(file, "Desarrollo de la sesión", "Desde Word.")
-    actions.write_act(words={"opening": "Desde el sitio.", "closing": "Gracias."}, **by)
+    actions.write_act(words={"opening": "Desde el sitio.", "closing": "Gracias."}, is_rich=True, **by)
     shown = bring(keeper, session, file)
     (row,) = shown.context["form"].rows
     assert (row["change"].key, row["change"].is_crossed, row["box"].value()) == ("opening", True, False)
 
-    actions.write_act(words={"opening": "Otra vez."}, **by)
+    actions.write_act(words={"opening": "Otra vez."}, is_rich=True, **by)
     assert "Alguien más" in take(keeper, session, shown, **{"take-0": "on"}).text
     worlds_acts.approve(board, session, AT)
     shown = bring(keeper, session, file)
@@ -227,3 +228,9 @@ def test_each_paper_of_a_body_carries_the_logo_and_its_name(board: Any, keeper: 
         assert count_pictures(pdf) == 1
         assert "Secretariado Técnico Local" in read_text(pdf)
         assert find_faults(pdf, page.ValidationProfile.PDF_UA_1) == []
+
+
+def test_a_program_writes_plain_words_unless_it_says_otherwise(board: Any, session: Any) -> None:
+    act = actions.write_act(words={"opening": "Un *asterisco*"}, **noting(board, session, AT))
+
+    assert strip_markup(act.words["opening"]) == "Un *asterisco*"

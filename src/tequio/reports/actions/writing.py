@@ -14,7 +14,7 @@ from tequio.files.actions import keep_picture
 from tequio.files.queries import examine_first
 from tequio.kit.actor import Actor
 from tequio.kit.policy import Refused, require
-from tequio.paper.richtext import PictureLine, list_pictures, replace_pictures
+from tequio.paper.richtext import PictureLine, escape_text, list_pictures, replace_pictures
 from tequio.paper.writing import tidy_passage
 from tequio.record.actions import audit
 from tequio.reports import events, policies
@@ -39,19 +39,21 @@ def write_passage(
     text: str,
     seen: str = "",
     beside: str = "",
+    is_rich: bool = False,
     picture: NewPicture | None = None,
     actor: Actor,
     at: datetime,
 ) -> Report:
     """Write the words of a chapter beside its figures of today; the same words again say that they still hold.
 
-    They are in the notation of `paper/richtext.py`, and may get one more `picture`. Raises Refused if somebody else
-    changed them since the wording that `seen` names, or if they may lean on figures that are no longer those that
-    `beside` names.
+    If `is_rich`, they are in the notation of `paper/richtext.py`. They may get one more `picture`. Raises Refused if
+    somebody else changed them since the wording that `seen` names, or if they may lean on figures that are no longer
+    those that `beside` names.
     """
     report = lock_report(report)
     require(policies.can_write_report(actor, report))
     draft, before = report.draft, report.draft.words.get(key)
+    text = text if is_rich else escape_text(tidy_passage(text))
     if picture:
         text = picture.insert(text, _keep_picture(draft, picture, actor, at).reference)
     _put_words(draft, key, text, seen)
@@ -74,6 +76,7 @@ def take_passages(
     *,
     report: Report,
     passages: Mapping[str, tuple[str, str, str]],
+    is_rich: bool = False,
     pictures: Mapping[str, NewPicture | None] | None = None,
     actor: Actor,
     at: datetime,
@@ -92,7 +95,7 @@ def take_passages(
     today = mark_stamp(write_document(draft))
     lines = {name: _keep_picture(draft, one, actor, at) if one else None for name, one in (pictures or {}).items()}
     for key, (text, seen, stamp) in passages.items():
-        _put_words(draft, key, replace_pictures(text, lines), seen)
+        _put_words(draft, key, replace_pictures(text, lines) if is_rich else escape_text(tidy_passage(text)), seen)
         kept = draft.words[key]
         kept["figures"] = choose_figures(draft, key, read_words(draft, key)) | (kept["figures"] if kept["text"] else {})
         if (kept.pop("is_unchecked", False) or stamp != today) and may_lean(draft, key):

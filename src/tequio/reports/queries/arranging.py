@@ -63,7 +63,8 @@ def choose_cover(photos: Mapping[str, Placed], layout: Layout) -> Block | None:
     chosen = layout.get("cover")
     if chosen == "":
         return None
-    return photos[chosen].block if chosen in photos else next((one.block for one in photos.values() if one.now), None)
+    found = photos.get(chosen or "") or next((one for one in photos.values() if one.now), None)
+    return found.block if found else None
 
 
 def offer_figures(chapters: Iterable[Chapter]) -> list[Offered]:

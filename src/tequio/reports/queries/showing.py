@@ -10,6 +10,7 @@ from django.utils.safestring import SafeString
 
 from tequio.files.models import File
 from tequio.paper.richtext import Run, escape_text
+from tequio.paper.writing import Items, Paragraph, Passage
 from tequio.reports.queries.documents import Document, find_photos
 from tequio.reports.queries.linking import shape_links
 from tequio.reports.queries.shaping import find_own_pictures
@@ -25,6 +26,17 @@ def show_parts(document: Document) -> list[dict[str, Any]]:
         passage = render_text(words, pictures=pictures, depth=depth, notes=notes)
         shown.append(part | {"depth": depth, "passage": passage, "blocks": _show_blocks(part, photos)})
     return shown
+
+
+def show_passage(text: str) -> list[dict[str, Any]]:
+    """Return plain words as blocks. Released; pages use `web.richtext.render_text`."""
+    return [
+        {"kind": "steps" if one.is_numbered else "points", "lines": list(map(link_addresses, one.items))}
+        if isinstance(one, Items)
+        else {"kind": "paragraph", "text": link_addresses(one.text)}
+        for one in Passage("", text).blocks
+        if isinstance(one, Items | Paragraph)
+    ]
 
 
 def _show_blocks(part: Mapping[str, Any], photos: Mapping[str, File]) -> list[dict[str, Any]]:

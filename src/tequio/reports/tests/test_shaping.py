@@ -18,6 +18,7 @@ from lxml import html
 from tequio.files import actions as files
 from tequio.files.models import File
 from tequio.kit.policy import Refused
+from tequio.paper.richtext import strip_markup
 from tequio.paper.tests.reports import SHAPED, take_photo
 from tequio.reports import actions
 from tequio.reports.models import Draft, Edition, Report
@@ -161,3 +162,14 @@ def test_a_picture_that_was_added_in_word_is_asked_about(report: Report, client:
     lines = [f'![La obra]({one.public_id} "Foto: Archivo")' for one in added]
     assert len(lines) == (consent == "given")
     assert words_of(report)["opening"].endswith("\n".join(["### *Pozos*", *lines, "Falta uno. **Urge.**"]))
+
+
+def test_a_program_writes_plain_words_unless_it_says_otherwise(
+    small: SimpleNamespace, report: Report, at: datetime
+) -> None:
+    by = {"report": report, "actor": small.coordination, "at": at}
+    actions.write_passage(key="opening", text="# Un *asterisco*", **by)
+    actions.take_passages(passages={"ending": ("Otro *asterisco*", "", "")}, **by)
+
+    said = words_of(report)
+    assert [strip_markup(said[key]) for key in ("opening", "ending")] == ["# Un *asterisco*", "Otro *asterisco*"]

@@ -22,7 +22,7 @@ def begin(world: SimpleNamespace, at: datetime, kind: str = "final", **more: Any
 def write(world: SimpleNamespace, report: Report, at: datetime, **passages: str) -> Report:
     """Write some chapters."""
     for key, text in passages.items():
-        report = actions.write_passage(report=report, key=key, text=text, actor=world.coordination, at=at)
+        report = actions.write_passage(report=report, key=key, text=text, is_rich=True, actor=world.coordination, at=at)
     return report
 
 

@@ -50,7 +50,7 @@ def take_passages(request: Request, public_id: str) -> HttpResponse:
     return answer_form(
         request,
         forms.TakeForm(request.POST, report=report, actor=request.actor),
-        partial(actions.take_passages, report=report),
+        partial(actions.take_passages, report=report, is_rich=True),
         title=_("Upload text from a file"),
         back=back_to_draft(report),
         done=_("What you ticked is in the draft now."),

@@ -94,7 +94,7 @@ def write_passage(request: Request, public_id: str, key: str) -> HttpResponse:
     return answer_form(
         request,
         forms.PassageForm(posted(request), request.FILES, draft=draft, chapter=chapter),
-        partial(actions.write_passage, report=report, key=key),
+        partial(actions.write_passage, report=report, key=key, is_rich=True),
         title=chapter.heading,
         back=Link(report.title, f"{report.draft_url}#{key}"),
         done=_("Your text was saved."),

@@ -109,8 +109,8 @@ def _write_report(answers: queries.Answers, reason: str, actor: Actor, at: datet
         reports.renew_report(report=report, **by)
     else:
         details["title"] = Truncator(f"{workshop.get_activity_display()}: {workshop}").chars(LONGEST_LINE)
-        asked = {"kind": KIND, "about": _lock_workshop(workshop), "details": details}  # as it is now: reported
-        report = reports.begin_report(jurisdiction=workshop.jurisdiction, **asked, **by)
+        about = _lock_workshop(workshop)  # as it is now: reported
+        report = reports.begin_report(jurisdiction=workshop.jurisdiction, kind=KIND, about=about, details=details, **by)
     before = Draft.objects.get(report=report)
     moved = find_moved(before)
     for key in find_writable(before):
@@ -118,7 +118,7 @@ def _write_report(answers: queries.Answers, reason: str, actor: Actor, at: datet
         if (text := said.get(key, was) if key in CHAPTERS else was) != was:
             moved.pop(key, None)
         if text or was:
-            reports.write_passage(report=report, key=key, text=text, **by)
+            reports.write_passage(report=report, key=key, text=text, is_rich=True, **by)
     quoted = dict.fromkeys(one for some in moved.values() for one in some if one.is_quoted)
     return Draft.objects.get(report=report), list(quoted)
 
@@ -129,7 +129,7 @@ def _report_facts(answers: queries.Answers, reason: str, by: dict[str, Any]) -> 
         gathering=met,
         summary=said["summary"],
         attendance=[{"sector": sector, **row} for sector, row in (said["counts"] or answers.door).items()],
-        moments=list(met.moments.values("title", "text")),
+        moments=[{"title": one.title, "text": one.text} for one in met.moments.all()],
         lessons=_merge_lessons(met, split_points(said["recommendations"])),
         links=said["links"],
         minute={"parties": "\n".join(name_once(met.jurisdiction, split_points(said["parties"])))},
@@ -153,5 +153,5 @@ def _merge_lessons(met: Gathering, lines: list[str]) -> list[Mapping[str, Any]]:
     for place, line in enumerate(lines):
         is_reworded = len(old) == len(lines) and words[place] not in lines
         was = old[place] if is_reworded else {"kind": LessonKind.RECOMMENDATION}
-        merged.append(same.pop(line, None) or {**was, "text": line})
+        merged.append(same.pop(line) if line in same else {**was, "text": line})
     return merged

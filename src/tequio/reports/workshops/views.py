@@ -43,7 +43,7 @@ def write_report(request: Request, public_id: str) -> HttpResponse:
             return _go_on(request, answers)
     door = {} if form.sectors else _describe_door(answers.door)
     doubles = sum(door_doubles.ask(workshop.gathering)) if answers.door else 0
-    told = {"answers": answers, "gathering": workshop.gathering, "door": door, "doubles": doubles}
+    told: dict[str, Any] = {"answers": answers, "gathering": workshop.gathering, "door": door, "doubles": doubles}
     return page(request, "reports/workshops/form.html", form=form, **told)
 
 

@@ -17,10 +17,11 @@ from tequio.forum.acts.vocab import CLOSING, OPENING, PLAIN_PLACES
 from tequio.kit.canonical import hash_text
 from tequio.kit.policy import Refused
 from tequio.paper import writing
+from tequio.paper.changes import Brought, Change
 from tequio.paper.passages import Returned, read_passages
 from tequio.paper.richtext import Run, is_same_text, write_runs
 from tequio.paper.word import write_docx
-from tequio.web.returning import Brought, Change, find_new_pictures
+from tequio.web.returning import find_new_pictures
 
 _STYLES = {"note": "note", "quote": "aside"}
 _MOST_OUTSIDE = 30

@@ -18,11 +18,12 @@ from tequio.forum.acts.papers import editing
 from tequio.forum.acts.views.asked import find_draft, link_draft
 from tequio.forum.acts.vocab import ActKind
 from tequio.kit.clock import now
+from tequio.paper.changes import Change
 from tequio.people.queries import Request
 from tequio.web.downloads import answer_file
 from tequio.web.forms import posted
 from tequio.web.page import page
-from tequio.web.returning import Change, EditedFileForm, hold_pictures
+from tequio.web.returning import EditedFileForm, hold_pictures
 from tequio.web.views.forms import answer_form
 
 
@@ -63,7 +64,7 @@ def take_narrative(request: Request, public_id: str) -> HttpResponse:
     return answer_form(
         request,
         _ask_changes(request, act, request.POST),
-        partial(actions.write_act, session=act.session),
+        partial(actions.write_act, session=act.session, is_rich=True),
         title=_("Upload text from a file"),
         back=link_draft(act),
         done=_("What you ticked is in the draft now."),

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from functools import partial
+from typing import Any
 
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
@@ -47,10 +48,10 @@ def write_grounds(request: Request, public_id: str) -> HttpResponse:
     return _save_words(request, act, form, title=_("Legal basis and annexes"))
 
 
-def _save_words(request: Request, act: Act, form: forms.WordsForm, **said: str) -> HttpResponse:
+def _save_words(request: Request, act: Act, form: forms.WordsForm, **said: Any) -> HttpResponse:
     if form.is_valid():
         with form.showing_refusals():
-            actions.write_act(session=act.session, **form.arguments, actor=request.actor, at=now())
+            actions.write_act(session=act.session, is_rich=True, **form.arguments, actor=request.actor, at=now())
             messages.success(request, _("The draft was saved."))
             return redirect(act)
         form.show_other_words(queries.find_act(act.session))

@@ -78,7 +78,8 @@ def tell_outcome(scope: Scope, commitment: Commitment) -> Iterator[Told]:
         Figure("kept", _("Verified milestones"), str(verdict.kept), is_shown=False, rank=2),
         *(replace(one, rank=1) for one in weigh_progress(tracks.progress, is_shown=False)),
     )
-    yield from (*counts, prove_standing(Paragraph(say_figures(counts)), *draw_loom(tracking.loom(rows))))
+    yield from counts
+    yield prove_standing(Paragraph(say_figures(counts)), *draw_loom(tracking.loom(rows)))
     for key, label, count in (
         ("late", _("Overdue milestones"), verdict.late - verdict.unreported),
         ("unreported", _("Milestones past their date, no report"), verdict.unreported),

@@ -119,7 +119,7 @@ def find_electoral_periods(scope: Scope, commitment: Commitment) -> Iterator[Epi
     first, last = span_of(commitment)
     found = periods_reaching(scope.place.public_id).filter(is_cancelled=False, ends_on__gte=first)
     for one in found.filter(starts_on__lte=min(last, scope.today)):
-        told = (
+        told: tuple[Told, ...] = (
             *lay_prose(
                 _("The government could not advertise its work %(when)s.")
                 % {"when": say_when(one.starts_on, one.ends_on)},
@@ -145,7 +145,7 @@ def find_pledges(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
         for one in sorted(found, key=lambda one: -len(one.practices.all()))
     ]
     title, columns = _("Letters of commitment"), (_("Institution"), _("Practices"), _("Which, and how each stands"))
-    told = (
+    told: tuple[Told, ...] = (
         Figure("pledging", _("Institutions that pledged"), str(counts["institutions"]), is_shown=False, rank=3),
         Figure("pledged", _("Practices that were pledged"), str(counts["practices"]), is_shown=False, rank=5),
         Figure("pledges-kept", _("Practices that are published"), str(counts["published"]), is_shown=False),
@@ -177,5 +177,5 @@ def find_pacts(scope: Scope, commitment: Commitment) -> Iterator[Episode]:
                 when=say_when(one.signed_on, one.ended_on or one.ends_on),
                 state=one.get_state_display().lower(),
             )
-            told = (*lay_prose(signed, say_purpose(one.purpose)), cite_page(one, one))
+            told: tuple[Told, ...] = (*lay_prose(signed, say_purpose(one.purpose)), cite_page(one, one))
             yield Episode(f"pact-{one.public_id}", str(one), (one.signed_on, one.signed_on), told)
