@@ -267,14 +267,19 @@ def _join_words(found: Sequence[_Paragraph], prompt: str, above: int) -> str:
         text = one.text if one.shaped is None else one.shaped
         if prompt and one.text in (prompt, f"[{prompt}]", f"<{prompt}>"):  # Writer drops or changes the brackets
             text = ""
-        for opens, closes in ("[]", "<>") if prompt else ():
-            text = text.replace(f"{opens}{prompt}{closes}", "")
+        for left in (f"[{prompt}]", f"<{prompt}>"):
+            if prompt and left in one.text:
+                text = text.replace(left, "") if one.shaped is None else _remove_words(text, left)
         if text.strip() and one.shaped is not None and one.kind == parts.HEADING:
             text = richtext.write_heading(one.level - above, " ".join(text.split("\n")))
         if text.strip() and one.kind != parts.ROW:
             step = step + 1 if one.kind == parts.STEP else 0
             lines.append({parts.ITEM: POINT, parts.STEP: f"{step}. "}.get(one.kind, "") + text)
     return tidy_passage("\n".join(lines))
+
+
+def _remove_words(line: str, words: str) -> str:
+    return richtext.write_runs(replace(run, text=run.text.replace(words, "")) for run in richtext.parse_line(line))
 
 
 def _word_notes(found: Sequence[_Paragraph], place: range, tongue: Tongue) -> Iterator[str]:

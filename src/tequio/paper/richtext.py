@@ -99,8 +99,7 @@ def _read_runs(
         own.append(at)
         if has_notes and tokens[at].lastgroup == "note" and at in pairs:
             note = tidy_runs(_read_runs(tokens, range(at + 1, pairs[at]), pairs, has_notes=False))
-            if _has_words(note):
-                notes[at], at = note, pairs[at]
+            notes[at], at = note, pairs[at]  # one that was left empty is no note, and no text either
         at += 1
     links = _find_links(tokens, own, pairs)
     bolds, italics = _pair_stars(tokens, own, 2), _pair_stars(tokens, own, 1)

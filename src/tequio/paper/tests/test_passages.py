@@ -113,6 +113,14 @@ def test_a_prompt_that_was_left_beside_some_words_is_not_of_them() -> None:
     assert edit(answer).passages["aprendizajes"] == "A escuchar."
 
 
+def test_nor_of_words_whose_signs_are_escaped() -> None:
+    made = docx.Document(BytesIO(write_docx(REPORT)))
+    next(one for one in made.paragraphs if "showingPlcHdr" in one._p.xml).add_run(" Cuesta *diez*.")
+    made.save(saved := BytesIO())
+
+    assert read_passages(saved.getvalue(), is_rich=True).passages["aprendizajes"] == r"Cuesta \*diez\*."
+
+
 def test_a_passage_outlives_the_retyping_of_both_its_neighbours() -> None:
     def retype(_made: Any, find: Any) -> None:
         find("Este informe").insert_paragraph_before("Antes.")

@@ -44,7 +44,7 @@ def test_each_shape_has_its_signs(line: str, read: list[Run]) -> None:
         "5 * 3 * 2 y 5*3*2",
         "~20 o ~30, de ~20-~30",
         "2^3 y 2^3+2^4",
-        "[sic] (a) [1](2) ^[] ****",
+        "[sic] (a) [1](2) ****",
         "a_b_c <b>x</b> &amp; `x`",
         "Monto*, plazo* (*) y (*)",
         r"C:\Datos\2024",
@@ -104,3 +104,8 @@ def test_a_hostile_line_is_read_at_once(piece: str) -> None:
     began = time.process_time()
     write_runs(parse_line(piece * 5_000 + "]" * 5_000))
     assert time.process_time() - began < 5
+
+
+def test_a_footnote_that_was_left_empty_is_not_shown() -> None:
+    assert parse_line("Regla^[] y otra^[ ].") == (Run("Regla y otra."),)
+    assert richtext.strip_markup(richtext.escape_text("x^[]")) == "x^[]"

@@ -28,8 +28,6 @@
 #show heading.where(level: 3): set text(size: 11.5pt)
 #show heading.where(level: 4): set text(size: 10.5pt)
 #show heading: set block(above: 1.5em, below: 0.7em, sticky: true)
-// A few facts below a heading stay with the table that they are of.
-#show list: it => if report { it } else { block(sticky: true, it) }
 #show heading.where(level: 1): set text(size: 24pt, fill: accent) if report
 #show heading.where(level: 2): set text(size: 18pt) if report
 #show heading.where(level: 2): set block(above: 1.7em, below: 0.75em) if report
@@ -232,6 +230,8 @@
     else if next.kind == "signatures" { std.block(sticky: true, words(block.text)) }
     else { par(cited(block.cited, block.text)) }
   }
+  // A few facts below a heading stay with the table that they are of.
+  else if block.kind == "items" and next.kind == "table" and not report { std.block(sticky: true, list(..items-of(block, 8pt))) }
   else if block.kind == "items" { list(..items-of(block, 8pt)) }
   else if block.kind == "steps" { enum(..items-of(block, 12.5pt)) }
   else if block.kind == "table" { grid-of(block) }
