@@ -85,7 +85,7 @@ def change_logo(request: Request, public_id: str) -> HttpResponse:
         LogoForm(posted(request), request.FILES or None, has_logo=found.logo_id is not None),
         partial(actions.change_logo, institution=found),
         title=fill_sentence(_("Logo of %(name)s"), {"name": found.name}),
-        lede=_("It heads its letters, certificates and other papers. Papers that were signed already do not change."),
+        lede=_("It heads its letters, certificates and other papers. What was put to signature does not change."),
         back=Link(found, found.get_absolute_url()),
         done=_("It was saved."),
     )

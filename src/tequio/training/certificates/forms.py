@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from typing import Any
 
 from django import forms
@@ -41,12 +41,14 @@ class SignersForm(RefusableForm):
     second = forms.ChoiceField(label=_("Second signature"), required=False)
     third = forms.ChoiceField(label=_("Third signature"), required=False)
 
-    def __init__(self, data: Any, *, posts: Iterable[Post], last: Iterable[str], own: str) -> None:
+    def __init__(self, data: Any, *, posts: Sequence[tuple[Post, str]], last: Iterable[str], own: str) -> None:
         super().__init__(data, initial=dict(zip(self.base_fields, last, strict=False)))
-        self.posts = {one.public_id: one for one in posts}
-        choices = [(key, str(one)) for key, one in self.posts.items()]
+        self.posts = {one.public_id: one for one, _name in posts}
+        unnamed = _("%(post)s (without a name)")
+        choices = [(one.public_id, f"{name}, {one}") for one, name in posts if name]
+        choices += [(one.public_id, unnamed % {"post": one}) for one, name in posts if not name]
         for name, field in self.fields.items():
-            field.choices = [("", own if name == "first" else "—"), *choices]  # type: ignore[attr-defined]
+            field.choices = [("", unnamed % {"post": own} if name == "first" else "—"), *choices]  # type: ignore[attr-defined]
 
     @property
     def arguments(self) -> dict[str, Any]:

@@ -45,7 +45,8 @@ def test_the_chosen_posts_sign_and_are_proposed_next_time(world: Any, at: dateti
     client, url = browser(world.coordination), world.classroom.address("certificates")
 
     with clock.frozen(at):
-        assert "Titular de Datos" in client.get(url).text
+        assert "Fulana de Tal, Titular de Datos" in client.get(url).text
+        assert f"{world.post} (sin nombre)" in client.get(url).text
         client.post(url, {"third": world.head.public_id})
 
     made = Certificate.objects.all()[0]

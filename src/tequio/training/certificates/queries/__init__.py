@@ -4,10 +4,11 @@ from __future__ import annotations
 
 import json
 from collections.abc import Mapping
+from datetime import date
 from typing import Any
 
 from django.core import signing
-from django.db.models import F, OuterRef, Q, QuerySet, Subquery
+from django.db.models import Case, F, OuterRef, Q, QuerySet, Subquery, Value, When
 from django.db.models.functions import Coalesce
 from django.shortcuts import get_object_or_404
 
@@ -51,6 +52,14 @@ def list_posts(place: Jurisdiction) -> QuerySet[Post]:
     return found.select_related("institution")
 
 
+def pair_with_names(posts: QuerySet[Post], on: date) -> list[tuple[Post, str]]:
+    """Return each post with the name of whoever held it on a day; without one, unless the directory publishes it."""
+    held = Contact.objects.filter(Q(ends_on=None) | Q(ends_on__gte=on), post=OuterRef("pk"), kind=ContactKind.NAME)
+    held = held.order_by(F("ends_on").asc(nulls_last=True), "-pk")
+    name = held.annotate(shown=Case(When(is_public=True, then="value"), default=Value(""))).values("shown")[:1]
+    return [(one, vars(one)["holder"] or "") for one in posts.annotate(holder=Subquery(name))]
+
+
 def find_with_last_signers(workshops: QuerySet[Workshop], public_id: str) -> tuple[Workshop, list[str]]:
     """Return a workshop, and the public ids of the posts that signed its organiser's last certificates. One query."""
     lists = CertificateList.objects.alias(organiser=Coalesce("workshop__gathering__convener_id", 0)).filter(
@@ -65,15 +74,10 @@ def find_with_last_signers(workshops: QuerySet[Workshop], public_id: str) -> tup
 
 
 def read_signers(says: Mapping[str, Any]) -> tuple[tuple[str, str, str], ...]:
-    """Return name, post and institution of whoever signs a list. Only a name that the directory publishes is told."""
+    """Return name, post and institution of whoever signs a list."""
     signers = says.get("signers", ())
-    held = Contact.objects.filter(post__public_id__in=[one["post"] for one in signers if one["post"]])
-    held = held.filter(Q(ends_on=None) | Q(ends_on__gte=says["issued_on"]), kind=ContactKind.NAME)
-    # Whoever held the post then comes last.
-    found = held.order_by(F("ends_on").desc(nulls_first=True), "pk").values_list(
-        "post__public_id", "value", "is_public"
-    )
-    names = {post: name if is_public else "" for post, name, is_public in found}
+    posts = Post.objects.listed().filter(public_id__in=[one["post"] for one in signers if one["post"]])
+    names = {post.public_id: name for post, name in pair_with_names(posts, date.fromisoformat(says["issued_on"]))}
     return tuple((names.get(one["post"], ""), one["title"], one["institution"]) for one in signers)
 
 

@@ -104,7 +104,8 @@ def _ask_signers(request: Request, public_id: str) -> tuple[Workshop, SignersFor
     workshop, last = queries.find_with_last_signers(workshops_of(request.jurisdiction, request.actor), public_id)
     require(can_manage_workshop(request.actor, workshop))
     own = request.actor.office.title if isinstance(request.actor, Officer) else "—"
-    return workshop, SignersForm(posted(request), posts=queries.list_posts(request.jurisdiction), last=last, own=own)
+    posts = queries.pair_with_names(queries.list_posts(request.jurisdiction), request.jurisdiction.day_of(now()))
+    return workshop, SignersForm(posted(request), posts=posts, last=last, own=own)
 
 
 def _describe_holders(request: Request, workshop: Workshop) -> dict[str, Any]:
