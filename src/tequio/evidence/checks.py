@@ -109,6 +109,12 @@ def review_file(piece: Piece, shows_personal_data: bool | None, *, tenant: str, 
         )
 
 
+def reopen_file(piece: Piece, *, tenant: str, actor: Actor, at: datetime) -> None:
+    """Ask again who may read the file of a piece that waits again; meanwhile it is private."""
+    if piece.file:
+        piece.file = files.reopen_sharing(file=piece.file, tenant=tenant, actor=actor, at=at)
+
+
 def _sign_piece(piece: Piece, place: Jurisdiction, actor: Officer, at: datetime) -> None:
     piece.office, piece.submitted_by = actor.office, actor.user
     piece.submitted_at, piece.submitted_on = at, place.day_of(at)

@@ -11,6 +11,7 @@ from tequio.files.actions.keeping import (
     keep_file,
     keep_screening,
     renew_copy,
+    reopen_sharing,
     review_scans,
 )
 from tequio.files.actions.pictures import keep_picture

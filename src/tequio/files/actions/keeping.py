@@ -273,6 +273,26 @@ def review_scans(*, file: File, shows_personal_data: bool | None, actor: Actor, 
 
 
 @transaction.atomic
+def reopen_sharing(*, file: File, actor: Actor, at: datetime, tenant: str = "") -> File:
+    """Take back the answer or decision that let everybody read a file: it is private, and waits for another.
+
+    A decision to keep it private stays, and so do its black boxes.
+    """
+    file = lock_file(file)
+    require(policies.can_decide_sharing(actor, file))
+    kept = Screening.objects.filter(file=file).exclude(sharing=Sharing.NONE).first()
+    if kept is None or not (kept.sharing or kept.shows_personal_data is False):
+        return file
+    kept.shows_personal_data = kept.shows_personal_data or None
+    kept.sharing, kept.reason, kept.office, kept.decided_at = "", "", actor.handle, at
+    kept.save()
+    share_copy(file, None, is_private=True, left_out=file.left_out)
+    trace = SharingDecided(**name_file(file, tenant), sharing=Sharing.NONE.value, public_sha256=file.public_copy_id)
+    audit(trace, actor=actor, at=at)
+    return file
+
+
+@transaction.atomic
 def renew_copy(*, file: File, copy: bytes | None, actor: Actor, at: datetime, tenant: str = "") -> None:
     """Put a public copy that was cleaned better in the place of the stored one.
 

@@ -133,6 +133,7 @@ def undo_review(*, evidence: Evidence, reason: str, actor: Actor, at: datetime) 
     """Take back an acceptance or a return, with a public reason: the piece waits for its review again.
 
     A milestone that only this piece verified is a claim again. A claim that fell with a return does not come back.
+    Whatever let everybody read its file is asked again.
     """
     milestone = _telling.lock_milestone(evidence.milestone)
     evidence = _lock_piece(evidence, milestone)
@@ -148,6 +149,7 @@ def undo_review(*, evidence: Evidence, reason: str, actor: Actor, at: datetime) 
     )
     evidence.state = EvidenceState.SUBMITTED
     evidence.save(update_fields=["state"])
+    checks.reopen_file(evidence, tenant=milestone.commitment.plan.jurisdiction.urn, actor=actor, at=at)
     standing = _telling.load_standing(milestone)
     reopens = was == EvidenceState.ACCEPTED and _recount_accepted(standing, actor=actor, at=at)
     fact = ReviewUndone(

@@ -17,6 +17,9 @@ from tequio.evidence.slots import sharing_duties
 from tequio.files import actions, queries, tasks
 from tequio.files.models import File, Screening
 from tequio.files.tests import makers, scans
+from tequio.tracking.actions import undo_review
+from tequio.tracking.formats.actions import undo_indicator_review
+from tequio.tracking.models import Evidence
 from tequio.tracking.tests import both, worlds
 
 pytestmark = pytest.mark.slow
@@ -192,3 +195,37 @@ def test_a_sharp_picture_is_asked_about_however_small_it_is_drawn(world: Any) ->
     piece = submit(world, "crop.pdf", scans.paste_in_pdf(198, 70))
 
     assert (review(world, piece), is_public(piece)) == ("submitted", False)
+
+
+def undo(world: Any, piece: Any, at: datetime) -> None:
+    said = {"reason": "Muestra CURP.", "actor": world.coordination, "at": at}
+    if isinstance(piece, Evidence):
+        undo_review(evidence=piece, **said)
+    else:
+        undo_indicator_review(piece=piece, **said)
+
+
+@pytest.mark.parametrize("world", ["milestone", "indicator"], indirect=True)
+def test_an_undone_review_asks_again_and_keeps_it_private_meanwhile(world: Any, at: datetime) -> None:
+    piece = submit(world)
+    assert (review(world, piece, "no"), is_public(piece)) == ("accepted", True)
+
+    undo(world, piece, at)
+
+    assert File.objects.get().is_private
+    assert find_picture(world)
+    assert review(world, piece) == "submitted"
+    assert (review(world, piece, "yes"), is_public(piece)) == ("accepted", False)
+
+
+@pytest.mark.parametrize(("sharing", "stays"), [("whole", ""), ("none", "none")])
+def test_an_undone_review_takes_back_only_a_decision_to_show_it(
+    world: Any, at: datetime, sharing: str, stays: str
+) -> None:
+    piece = submit(world)
+    review(world, piece, "yes")
+    actions.decide_sharing(file=piece.file, sharing=sharing, reason="Son cargos.", actor=world.coordination, at=at)
+
+    undo(world, piece, at)
+
+    assert (review(world, piece), is_public(piece), Screening.objects.get().sharing) == ("accepted", False, stays)

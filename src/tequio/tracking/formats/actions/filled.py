@@ -141,6 +141,7 @@ def undo_indicator_review(*, piece: FormatEvidence, reason: str, actor: Actor, a
     _note_correction(piece.filled, piece.reviewed_at, at, was=was, reason=why, indicator=piece.indicator)
     piece.state, piece.reviewer, piece.reviewed_at, piece.reason = EvidenceState.SUBMITTED, None, None, ""
     piece.save()
+    checks.reopen_file(piece, tenant=piece.filled.commitment.plan.jurisdiction.urn, actor=actor, at=at)
     fact = FormatReviewUndone(**_piece_event_fields(piece, actor), was=was, why=hash_text(why), evidence=piece.proofs)
     record(fact, actor=actor, at=at)
 
