@@ -16,7 +16,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.citing import name_version
 from tequio.evidence.checks import guess_kind
-from tequio.evidence.vocab import DRIVE_ADVICE, PEOPLE_KINDS, SHARED_DRIVES, EvidenceKind
+from tequio.evidence.vocab import DRIVE_ADVICE, SHARED_DRIVES, EvidenceKind
 from tequio.files import queries as files
 from tequio.files.vocab import ACCEPT, CREDIT_LENGTH, PICTURES, TITLE_LENGTH, Consent, Licence
 from tequio.kit import clock
@@ -31,6 +31,8 @@ from tequio.tracking.vocab import Status
 from tequio.web.fields import DayInput, NumberField, SeveralFiles
 
 MOST_FILES = 20
+# Where only one of these is missing, the usual place for files, or the link, takes it.
+_WITHOUT_PLACE = (EvidenceKind.PHOTOGRAPH, EvidenceKind.LINK, EvidenceKind.MICROSITE)
 
 
 @dataclass(eq=False)
@@ -53,8 +55,9 @@ class _Uploads(forms.Field):
 
     is_needed = True  # to finish
 
-    def __init__(self, label: Any) -> None:
-        super().__init__(label=label, required=False, widget=SeveralFiles({"accept": f"{ACCEPT},.zip"}))
+    def __init__(self, label: Any, help_text: str = "") -> None:
+        widget = SeveralFiles({"accept": f"{ACCEPT},.zip"})
+        super().__init__(label=label, help_text=help_text, required=False, widget=widget)
 
 
 class ProofForm(ReportForm):
@@ -73,8 +76,11 @@ class ProofForm(ReportForm):
     upload = _Uploads(_("Photos and documents"))
     url = forms.URLField(label=_("Or a link"), required=False, assume_scheme="https", max_length=500)
     consent = forms.ChoiceField(
-        label=_("If there are photos: the people in them"),
-        choices=Consent.choices,
+        label=_("Are there people in the photos?"),
+        choices=[
+            (Consent.NOBODY, _("Nobody can be recognised in the photos")),
+            (Consent.GIVEN, _("Those who appear agreed to publish them; for minors, their guardians")),
+        ],
         required=False,
         widget=forms.RadioSelect,
     )
@@ -120,7 +126,7 @@ class ProofForm(ReportForm):
     # ---- What the page shows
 
     def describe(self, row: queries.LeafRow) -> None:
-        """Fit the form to how its milestone stands: a place for each kind that it lacks, if those are several."""
+        """Fit the form to how its milestone stands: a place for each kind that it lacks."""
         status = row.status if row.is_confirmed else ""
         self.initial.update(status=status, shown=status, value=row.value)
         if row.is_undated:
@@ -129,8 +135,11 @@ class ProofForm(ReportForm):
             self.fields["happened_on"].is_needed = True  # type: ignore[attr-defined]
         lacking = [EvidenceKind(kind) for kind in row.missing_kinds if kind]
         self.lacking = [one.label for one in lacking]
-        if len(lacking) > 1:
-            self.fields |= {f"upload_{one.value}": _Uploads(one.label) for one in lacking}
+        if len(lacking) > 1 or any(one not in _WITHOUT_PLACE for one in lacking):
+            says = _("What you attach here is handed in as “%(kind)s”, also if it is a photo.")
+            for one in lacking:
+                help_text = "" if one == EvidenceKind.PHOTOGRAPH else says % {"kind": one.label}
+                self.fields[f"upload_{one.value}"] = _Uploads(one.label, help_text)
             self.places = [*(f"upload_{one.value}" for one in lacking), "upload"]
             self["upload"].label = _("Other photos and documents")
 
@@ -229,26 +238,16 @@ class ProofForm(ReportForm):
         return [one for one in members if not one.is_refused]
 
     def _choose_kinds(self, row: queries.LeafRow) -> None:
-        """Take what was chosen, else what a name tells, else what the milestone waits for.
-
-        Where it is finished and lacks one kind that no file seems to be, its documents are that kind, or its photos.
-        """
+        """Take what was chosen, else what a name tells, else what the milestone waits for: a photo is never that."""
         said = self.cleaned_data
         returned = queries.returned_to(self.actor).filter(milestone=self.milestone).values_list("kind", flat=True)
         lacking = [kind for kind in row.missing_kinds if kind]
         wanted = list(dict.fromkeys(lacking or returned))
-        only = wanted[0] if len(wanted) == 1 else ""
-        free = [one for one in self.attached if not one.kind and not said.get("kind")]
+        usual = wanted[0] if len(wanted) == 1 and wanted[0] != EvidenceKind.PHOTOGRAPH else ""
         for one in self.attached:
-            usual = only if only != EvidenceKind.PHOTOGRAPH else ""
             one.kind = one.kind or said.get("kind") or guess_kind(one.name) or usual or EvidenceKind.OTHER.value
         left = [kind for kind in wanted if kind not in {one.kind for one in self.attached}]
-        has_link = said.get("url") or said.get("version")
         self.link_kind = said.get("kind") or next(iter(left), EvidenceKind.LINK.value)
-        if only and left and not has_link and said.get("status") == Status.FINISHED:
-            free = [one for one in free if one.kind not in PEOPLE_KINDS]
-            for one in [one for one in free if one.kind != EvidenceKind.PHOTOGRAPH] or free:
-                one.kind = only
 
     @property
     def _says_more(self) -> bool:

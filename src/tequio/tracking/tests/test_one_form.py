@@ -137,11 +137,35 @@ def test_a_status_that_does_not_hold_keeps_no_file_and_a_held_one_can_be_left_ou
 
 @pytest.mark.slow
 def test_photos_wait_for_one_word_on_consent(world: Any) -> None:
-    refused = send(world, status="finished", upload=make_photos(3))
+    refused = send(world, status="finished", upload_agreement=make_photos(3))
     assert ["people in the picture agreed" in one for one in list_errors(refused)] == [True]
 
     assert send(world, refused, consent="nobody").status_code == 302
     assert list_kinds(world) == ["agreement"] * 3
+
+
+@pytest.mark.slow
+def test_a_photo_is_a_photograph_unless_it_is_put_in_the_place_of_what_is_missing(world: Any) -> None:
+    places = read_form(world.client.get(world.url)).xpath(".//input[@type='file']/@name")
+    assert places == ["report-upload_agreement", "report-upload"]
+    *photos, page = make_photos(3)
+
+    refused = send(world, status="finished", upload=photos, consent="nobody")
+    assert ("is missing: Agreement" in list_errors(refused)[0], list_kinds(world)) == (True, [])
+    send(world, refused, upload_agreement=[page])
+
+    assert list_kinds(world) == ["photograph", "photograph", "agreement"]
+
+
+@pytest.mark.slow
+def test_only_its_office_sees_a_waiting_photo_and_its_name(world: Any, client: Any, client_of: Any) -> None:
+    send(world, upload=make_photos(1), consent="nobody")
+
+    own = html.fromstring(world.client.get(world.url).text).get_element_by_id("evidence")
+    assert ("IMG_0.jpg" in own.text_content(), "No se muestra" in own.text_content()) == (True, False)
+    assert world.client.get(own.xpath(".//img/@src")[0])["Content-Type"] == "image/jpeg"
+    for other in (client, client_of(world.other_liaison)):
+        assert not any(one in other.get(world.url).text for one in ("IMG_0", "/imagenes/"))
 
 
 @pytest.mark.slow

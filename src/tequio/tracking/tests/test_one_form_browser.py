@@ -35,7 +35,7 @@ def world(at: datetime, client_of: Any, visit: Visit) -> SimpleNamespace:
 
 def choose(page: Page, uploads: list[Any]) -> None:
     chosen: Any = [{"name": one.name, "mimeType": "image/jpeg", "buffer": one.read()} for one in uploads]
-    page.get_by_label("Fotos y documentos").set_input_files(chosen)
+    page.locator("#report").get_by_label("Convenio", exact=True).set_input_files(chosen)
 
 
 def fill_in(page: Page) -> None:
@@ -110,7 +110,7 @@ def test_gathers_its_files_and_sends_none_that_is_too_large(world: Any, settings
     page.get_by_role("button", name="Quitar: IMG_1.jpg").click()
     page.get_by_label("O una liga").fill("https://www.dropbox.com/s/abc")
 
-    expect(page.get_by_role("alert")).to_contain_text("«grande.pdf» pesa 1.5 MB y el límite es de 1 MB")
+    expect(page.get_by_role("alert").first).to_contain_text("«grande.pdf» pesa 1.5 MB y el límite es de 1 MB")
     expect(page.get_by_text("Revisa sus permisos")).to_be_visible()
     page.click(SEND)  # nobody has said anything of the people in the photos
     assert "POST" not in sent
@@ -129,7 +129,7 @@ def test_comes_back_whole_with_a_bad_file(world: Any) -> None:
 
     expect(page.locator("#errors")).to_contain_text("«roto.pdf»")
     assert (axe(page), overflow(page), world.leaf.evidence.count()) == ([], 0, 0)
-    page.get_by_label("Qué es: IMG_0.jpg").select_option("agreement")  # the bad file stood for it
+    expect(page.get_by_label("Qué es: IMG_0.jpg")).to_have_value("agreement")
     page.click(SEND)
     check_finished(world, page)
 
