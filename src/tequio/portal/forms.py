@@ -62,7 +62,7 @@ class DutySearch(forms.Form):
             line
             for line in lines
             if asked.get("kind", "") in ("", line.duty.kind)
-            and asked.get("when", "") in {"", *line.counted_in}
+            and asked.get("when", "") in ("", line.group)
             and (line.days_late > OLD_DAYS or not asked.get("old"))
             and asked.get("about", "") in ("", str(line.duty.about))
             and all(word in fold(f"{line.duty.what} {line.duty.about}") for word in words)

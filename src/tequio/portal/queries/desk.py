@@ -74,16 +74,15 @@ class Line:
     duty: Duty
     group: str
     days_late: int
-    span: str = ""
 
     @property
     def kind(self) -> Any:
         return kind_word(self.duty.kind)
 
     @property
-    def counted_in(self) -> set[str]:
-        """The counts that include it: that of its date, and that of what somebody waits for."""
-        return {self.span, AWAITED} if self.duty.is_awaited else {self.span}
+    def what(self) -> str:
+        """Its words on one line, with a mark between a title and its text."""
+        return " · ".join(filter(None, str(self.duty.what).splitlines()))
 
 
 @dataclass(frozen=True)
@@ -105,7 +104,7 @@ class Desk:
     lines: Sequence[Line]
     kinds: Sequence[str]
     abouts: Sequence[str]
-    counts: dict[str, int]  # of all lines, each in every count that includes it
+    counts: dict[str, int]  # of all lines, by their group
     is_beginning: bool = False  # the place has no plan yet, not even a draft
     overdue: int = 0
     total: int = 0
@@ -130,7 +129,7 @@ def desk_of(officer: Officer, at: datetime, most: int | None = None) -> Desk:
     steps = cached(list_owed, officer, at) if list_milestone_duties in people.duties else []
     others = duties_of(officer, at, without=list_milestone_duties)
     owed = sort_duties(cached(describe_owed, _take_first(steps, most), at) + others)
-    counts = Counter(code for one in others for code in line_of(one, today).counted_in)
+    counts = Counter(line_of(one, today).group for one in others)
     for due, count in Counter(one[0] for one in steps).items():
         counts[span_of(None if due == date.max else due, today)] += count
     return Desk(
@@ -169,12 +168,12 @@ def group_lines(lines: Iterable[Line]) -> list[Group]:
 def line_of(duty: Duty, today: date) -> Line:
     """Return a duty as a line, on a day."""
     late = (today - duty.due).days if duty.due and duty.is_late(today) else 0
-    group = span = span_of(duty.due, today)
+    group = span_of(duty.due, today)
     if not late and duty.is_awaited:
         group = AWAITED
     elif not late and duty.kind == DRAFT:
         group = DRAFT
-    return Line(duty, group, late, span)
+    return Line(duty, group, late)
 
 
 def span_of(due: date | None, today: date) -> str:

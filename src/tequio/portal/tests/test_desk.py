@@ -102,7 +102,7 @@ def test_a_long_desk_reads_only_its_first_lines_and_counts_all(world, at) -> Non
     whole, first = queries.desk_of(world.liaison, at), queries.desk_of(world.liaison, at, 15)
 
     assert len(first.lines) < len(whole.lines) / 2
-    assert Counter(first.counts) == Counter(code for line in whole.lines for code in line.counted_in)
+    assert Counter(first.counts) == Counter(line.group for line in whole.lines)
     assert (first.lines[:15], first.total) == (whole.lines[:15], len(whole.lines))
 
 

@@ -19,6 +19,7 @@ from tequio.people.models import Tenure
 from tequio.people.tests.rows import rewrite
 from tequio.portal import actions, queries
 from tequio.portal.forms import DutySearch
+from tequio.portal.queries.desk import line_of
 from tequio.record import queries as record
 from tequio.tracking.tests import worlds
 
@@ -45,7 +46,7 @@ def test_the_most_overdue_comes_first_and_then_what_is_awaited(world, at, client
         ("awaited", 0),
         ("draft", 0),
     ]
-    assert (desk.abouts, desk.counts["late"], desk.counts["week"], desk.total) == (["Agua", "Luz"], 2, 1, 4)
+    assert (desk.abouts, desk.counts["late"], desk.counts["week"], desk.total) == (["Agua", "Luz"], 2, 0, 4)
     assert (desk.overdue, queries.desk_of(world.liaison, at.replace(year=2024)).overdue) == (2, 3)
     listed, (folded,) = queries.fold_lines(desk.lines)
     assert (listed, folded.lines) == ([overdue, awaited, draft], [old])
@@ -65,7 +66,7 @@ def test_the_most_overdue_comes_first_and_then_what_is_awaited(world, at, client
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("days", "counted"), [(0, [2, 1, 1, 4]), (1, [3, 1, 4])])
+@pytest.mark.parametrize(("days", "counted"), [(0, [2, 1, 4]), (1, [3, 4])])
 def test_each_count_leads_to_as_many_lines_as_it_says(world, at, client_of, days, counted):
     def read(url):
         return html.fromstring(browser.get(urljoin(reverse("portal:desk"), url)).content)
@@ -76,6 +77,11 @@ def test_each_count_leads_to_as_many_lines_as_it_says(world, at, client_of, days
 
         assert [int(one.text_content().split()[0]) for one in links] == counted
         assert [len(read(one.get("href")).xpath("//main//tbody/tr")) for one in links] == counted
+
+
+def test_a_title_does_not_run_into_its_text():
+    line = line_of(Duty("asked", "answer", "Baches reparados\n\nPara saber dónde.", "/a"), date(2023, 6, 12))
+    assert line.what == "Baches reparados · Para saber dónde."
 
 
 def test_a_desk_is_beginning_while_its_own_place_has_no_plan(country, at, monkeypatch):
