@@ -26,6 +26,7 @@ TASKS = {
     "Revisar evidencia": "Evidencia que espera tu revisión",
     "Convocar a una consulta": "Convocar a una consulta",
     "Redactar un oficio": "Redactar un oficio",
+    "Cambiar el logotipo y la imagen": "Encabezado de las páginas",
 }
 MENU = "#tasks summary >> text=Quiero…"
 
@@ -62,3 +63,5 @@ def test_the_open_menu_is_for_all_eyes_and_fits_a_telephone(cookies: dict[str, s
     page.evaluate("document.querySelectorAll('#tasks details').forEach(one => { one.open = true })")
     assert axe(page) == []
     assert overflow(page) <= 0
+    page.keyboard.press("Escape")
+    assert (page.inner_text(":focus"), page.locator("#tasks ul:visible").count()) == ("Quiero…", 0)

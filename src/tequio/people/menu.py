@@ -71,7 +71,13 @@ TASKS = (
         "people:rights_requests",
         policies.can_change_jurisdiction,
     ),
-    Task(MenuEntry.ADMINISTRATION, _("Change the logo and the look"), "people:image", policies.can_change_jurisdiction),
+    Task(
+        MenuEntry.ADMINISTRATION,
+        _("Change the logo and the look"),
+        "people:image",
+        policies.can_change_jurisdiction,
+        rank=2,
+    ),
     Task(
         MenuEntry.ADMINISTRATION,
         _("Switch parts of the site on or off"),

@@ -7,12 +7,10 @@ const counted = (text) => [...text.replace(/\r\n?/g, "\n").normalize("NFC")].len
 function watchCounters(root) {
   for (const counter of root.querySelectorAll("[data-counts]")) {
     const box = document.getElementById(counter.dataset.counts);
-    if (!box) continue;
-    const limit = Number(counter.dataset.limit);
-    box.addEventListener("input", () => {
+    box?.addEventListener("input", () => {
       const n = counted(box.value);
       counter.querySelector("[data-count]").textContent = n.toLocaleString("es-MX");
-      counter.classList.toggle("over", n > limit);
+      counter.classList.toggle("over", n > counter.dataset.limit);
     });
   }
 }
@@ -34,7 +32,7 @@ function offerCopies(root) {
 function offerPrint(root) {
   for (const button of root.querySelectorAll("[data-print]")) {
     button.hidden = false;
-    button.addEventListener("click", () => window.print());
+    button.addEventListener("click", () => print());
   }
 }
 
@@ -61,6 +59,11 @@ function offerClarity({ target: box }) {
 
 addEventListener("input", offerClarity);
 addEventListener("focusin", offerClarity);
+addEventListener("keydown", ({ key }) => {
+  const menu = key === "Escape" ? document.querySelector("#tasks [open] > summary") : null;
+  menu?.click();
+  menu?.focus();
+});
 wake(document);
 try {
   bringForms(document.currentScript.dataset);
@@ -68,5 +71,5 @@ try {
   // This browser keeps nothing.
 }
 document.addEventListener("htmx:load", (event) => event.target !== document.body && wake(event.target));
-// After a refusal the reader starts at what is wrong.
+// After a refusal, start at what is wrong.
 document.getElementById("errors")?.focus();
