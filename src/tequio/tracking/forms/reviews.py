@@ -152,7 +152,9 @@ class ReviewsForm(RefusableForm):
         is_returned = decision == ReviewDecision.RETURNED
         reason = own["reason"] or (shared.get("reason", "") if is_returned else "")
         if is_returned and not reason:
-            card.form.add_error("reason", _("Say what is missing, so that it can be corrected."))
+            asked = card.form if own["decision"] else self
+            if "reason" not in asked.errors:
+                asked.add_error("reason", _("Say what is missing, so that it can be corrected."))
         elif not is_returned and card.form.scans and answer is None:
             card.form.add_error("shows_personal_data", SCAN_FIELD["error_messages"]["required"])
         card.arguments = {"evidence": card.piece, "decision": decision, "reason": reason, "shows_personal_data": answer}

@@ -88,7 +88,7 @@ def test_the_marks_of_a_piece_go_before_those_for_all(world: Any) -> None:
 
 @pytest.mark.slow
 def test_one_reason_returns_it_all(world: Any) -> None:
-    assert list_wrong(send(world, {})) == ["#all"]
+    assert list_wrong(send(world, {})) == list_wrong(send(world, {"all-decision": "returned"})) == ["#all"]
 
     send(world, {"all-decision": "returned", "all-reason": "Es de otro paso."})
 
