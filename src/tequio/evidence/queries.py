@@ -53,6 +53,14 @@ def pieces_to_review(actor: Actor, place: Jurisdiction | None = None) -> list[Wa
     return sorted(found, key=lambda one: one.piece.submitted_at)
 
 
+def group_waiting(waiting: Iterable[Waiting]) -> list[list[Waiting]]:
+    """Put together the pieces that prove one thing and are reviewed on one page, in the order of each group's first."""
+    found: dict[tuple[str, str], list[Waiting]] = {}
+    for one in waiting:
+        found.setdefault((one.url.partition("#")[0], one.thing), []).append(one)
+    return list(found.values())
+
+
 def reviewable_pieces[P: Piece](pieces: QuerySet[P], actor: Actor, place: str) -> QuerySet[P]:
     """Keep the pieces that an actor may review, the oldest first; `place` leads from a piece to its jurisdiction."""
     if not isinstance(actor, Officer) or actor.role not in REVIEWERS:

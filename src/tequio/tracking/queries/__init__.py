@@ -24,7 +24,7 @@ from tequio.tracking.queries.aspects import (
 )
 from tequio.tracking.queries.cards import Card, cards, count_unproven, counts_of_plan
 from tequio.tracking.queries.course import course_of, trace_course
-from tequio.tracking.queries.duties import duties, find_change, last_changes, own_commitments
+from tequio.tracking.queries.duties import duties, find_change, last_changes, milestones_to_report, own_commitments
 from tequio.tracking.queries.evidence import (
     Desk,
     PieceRow,

@@ -262,12 +262,12 @@ def answers_for_commitment(actor: Officer, commitment: Commitment) -> bool:
     return actor.office.institution.current_id in answering_bodies(commitment)
 
 
-def own_milestones(actor: Actor) -> QuerySet[Milestone]:
-    """Return what the actor's own office answers for: the first to end first, what is finished last."""
+def own_milestones(actor: Actor, also: Collection[int] = ()) -> QuerySet[Milestone]:
+    """Return what the actor's own office answers for, and `also` others: the first to end first, the finished last."""
     if not isinstance(actor, Officer):
         return Milestone.objects.none()
     is_done = Case(When(standing__status=Status.FINISHED, then=1), default=0)
-    found = milestones_visible_to(actor).filter(open_milestones(), entrusted_to(actor))
+    found = milestones_visible_to(actor).filter(open_milestones(), entrusted_to(actor) | Q(pk__in=also))
     return found.order_by(is_done, F("end").asc(nulls_last=True), "pk")
 
 

@@ -3,11 +3,11 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Collection, Sequence
 from datetime import date, datetime
 from functools import cache
 
-from django.db.models import Case, Prefetch, TextField, When
+from django.db.models import Case, Prefetch, Q, TextField, When
 from django.db.models.functions import Cast, Coalesce
 from django.utils.dateparse import parse_date
 from django.utils.translation import gettext as _
@@ -42,7 +42,15 @@ def list_milestone_duties(actor: Officer, at: datetime) -> list[Duty]:
 
 def list_owed(actor: Officer, at: datetime) -> list[Owed]:
     """Return the same in brief, the first to end first."""
-    commitments, own = cached(_read_own, actor, at)
+    return _keep_owed(*cached(_read_own, actor, at))
+
+
+def list_owed_among(milestones: Collection[int], at: datetime) -> list[Owed]:
+    """Return the same of some milestones, whoever answers for them."""
+    return _keep_owed(*_read_milestones(Q(pk__in=milestones), at)) if milestones else []
+
+
+def _keep_owed(commitments: list[int], own: list[Owed]) -> list[Owed]:
     if not own:
         return []
     reported = Standing.objects.filter(milestone__commitment__in=commitments, is_confirmed=True)
@@ -62,7 +70,11 @@ def list_owed(actor: Officer, at: datetime) -> list[Owed]:
 
 def _read_own(actor: Officer, at: datetime) -> tuple[list[int], list[Owed]]:
     """Return an office's commitments, and what it would owe had nobody reported: this changes only with the plan."""
-    own = Milestone.objects.filter(entrusted_to(actor)).order_by()
+    return _read_milestones(entrusted_to(actor), at)
+
+
+def _read_milestones(which: Q, at: datetime) -> tuple[list[int], list[Owed]]:
+    own = Milestone.objects.filter(which).order_by()
     # Days come as text: few differ, and to make a date of each takes longer than the query.
     days = (Cast(Coalesce(one, f"key_action__{one}"), TextField()) for one in ("start", "end"))
     precision = Case(When(end=None, then="key_action__precision"), default="precision")

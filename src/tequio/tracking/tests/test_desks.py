@@ -78,7 +78,8 @@ def test_a_liaison_owes_open_steps_and_returned_pieces_and_the_coordination_its_
     assert list(queries.own_milestones(story.liaison))[-2:] == [story.kept, story.claimed]
     assert [one.kind for one in queries.period_duties(story.coordination, at)] == ["move"]
     Tenure.objects.filter(user=story.liaison.user).delete()
-    *reviews, gap = queries.duties(story.coordination, at)
+    *reviews, late, gap = queries.duties(story.coordination, at)
+    assert late == owed[0]
     assert {one.uid for one in reviews} == {f"{one.urn}#review" for one in (story.waiting, story.proof)}
     assert gap.what.endswith("can report on 5 milestones.")
     assert queries.duties(story.abroad.coordination, at) == []

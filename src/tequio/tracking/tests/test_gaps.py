@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from datetime import datetime
+from datetime import datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
@@ -21,6 +21,7 @@ from tequio.people.tests import worlds as people_worlds
 from tequio.plans import queries as plans
 from tequio.plans.models import Party
 from tequio.plans.tests import worlds
+from tequio.tracking import queries
 from tequio.tracking.models import Rules
 from tests.browser import Look, Visit, axe, overflow
 
@@ -147,6 +148,28 @@ def test_the_coordination_is_told_on_its_desk_as_long_as_it_holds(
     assert told not in client_of(drafts.other_liaison).get(desk).content.decode()
     people_worlds.officer(drafts.institutions.culture, "liaison", "otra@nl.example", at, drafts.coordination)
     assert told not in client_of(drafts.coordination).get(desk).content.decode()
+
+
+@pytest.mark.slow
+@pytest.mark.postgres
+def test_the_coordination_owes_what_is_late_and_finds_it_all_in_its_lists(
+    drafts: SimpleNamespace, empty: Institution, client_of: Enter, at: datetime
+) -> None:
+    worlds.publish(drafts, at)
+    client, leaves = client_of(drafts.coordination), list(drafts.lab.milestones.all())
+    near = [one for one in leaves if one.ends_on and one.ends_on <= at.date() + timedelta(days=30)]
+
+    owed = {one.uid: one.due for one in queries.duties(drafts.coordination, at) if one.due}
+
+    assert owed == {f"{one.urn}#finish": one.ends_on for one in near}
+    assert 0 < len(near) < len(leaves)
+    assert near[0].get_absolute_url() in client.get("/escritorio/?when=late").text
+    for route in ("tracking:mine", "tracking:bulk"):
+        assert all(one.public_id in client.get(reverse(route)).text for one in leaves), route
+    assert not queries.milestones_to_report(drafts.monitoring, at)
+    row = near[0].public_id
+    client.post(reverse("tracking:bulk"), {"row": row, f"{row}-status": "in-progress", f"{row}-seen": "0"})
+    assert near[0].status_changes.get().status == "in-progress"
 
 
 @pytest.mark.browser

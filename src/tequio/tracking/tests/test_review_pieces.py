@@ -2,17 +2,18 @@
 
 from __future__ import annotations
 
-from datetime import datetime
+from datetime import datetime, timedelta
 from types import SimpleNamespace
 from typing import Any
 
 import pytest
 from django.test import Client
+from django.utils import translation
 from lxml import html
 
 from tequio.files.tests import makers
 from tequio.kit.policy import Refused
-from tequio.tracking import actions
+from tequio.tracking import actions, queries
 from tequio.tracking.models import Review
 from tequio.tracking.tests import worlds
 from tequio.tracking.tests.test_one_form import make_photos
@@ -117,3 +118,21 @@ def test_nobody_accepts_her_own_piece_among_others(world: Any, at: datetime) -> 
         actions.review_pieces(milestone=world.leaf, decisions=decisions, actor=world.coordination, at=at)
 
     assert (Review.objects.count(), worlds.standing(world.leaf).is_claim) == (0, True)
+
+
+@pytest.mark.slow
+def test_it_is_one_line_on_each_desk_and_in_the_queue(world: Any, at: datetime) -> None:
+    def list_lines(actor: Any, kind: str) -> list[str]:
+        with translation.override("en"):
+            return [one.what for one in queries.duties(actor, at) if one.kind == kind]
+
+    worlds.hand_in(worlds.milestone(world.lab, "Inventario"), world.liaison, at + timedelta(hours=1))
+    together, alone = list_lines(world.coordination, "review")
+    assert together.startswith("Review 3 items of evidence of “Convenios")
+    assert alone.startswith("Review “Minuta de la mesa")
+    queue = html.fromstring(world.client.get("/nl/revisar/").text).xpath("//main//tbody//th/a")
+    assert [one.text.strip()[:12] for one in queue] == ["3 evidencias", "Minuta de la"]
+
+    send(world, {"all-decision": "returned", "all-reason": "Es de otro paso."})
+
+    assert list_lines(world.liaison, "returned") == ["Correct 3 returned items of evidence of “Convenios con aliadas”"]

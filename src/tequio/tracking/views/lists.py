@@ -14,7 +14,7 @@ from django.urls import reverse
 from django.utils.translation import gettext_lazy as _
 from django.utils.translation import ngettext_lazy
 
-from tequio.evidence.queries import pieces_to_review
+from tequio.evidence.queries import group_waiting, pieces_to_review
 from tequio.kit import clock
 from tequio.kit.policy import require
 from tequio.people.models import Jurisdiction
@@ -101,7 +101,7 @@ def to_review(request: Request) -> HttpResponse:
     found = search.narrow_list(pieces_to_review(request.actor, request.jurisdiction), lambda one: one.search_text)
     if request.GET.get("formato") == "csv":
         return hand_over_records("csv", "por-revisar", exports.QUEUE_FIELDS, exports.queue(found))
-    shown = Paginator(found, PER_PAGE).get_page(request.GET.get("page"))
+    shown = Paginator(group_waiting(found), PER_PAGE).get_page(request.GET.get("page"))
     more: dict[str, Any] = {"search": search, "is_narrowed": search.is_narrowed, "csv_url": csv_address(request)}
     return page(request, "tracking/review.html", shown=shown, **more)
 
@@ -112,7 +112,7 @@ def mine(request: Request) -> HttpResponse:
     if not isinstance(request.actor, Officer):
         return redirect("people:account")
     search = OwnSearch(request.GET)
-    found = search.narrow_milestones(queries.own_milestones(request.actor))
+    found = search.narrow_milestones(queries.milestones_to_report(request.actor, clock.now()))
     if request.GET.get("formato") == "csv":
         records = exports.milestones(queries.leaves(found, at=clock.now()))
         return hand_over_records("csv", "mis-hitos", exports.MILESTONE_FIELDS, records)

@@ -35,10 +35,10 @@ def bulk(request: Request) -> HttpResponse:
     require(policies.can_report_together(request.actor))
     if request.method == "POST":
         return save_board(request, then=lambda: redirect(request.get_full_path()))
-    commitments = queries.own_commitments(officer_of(request))
+    commitments = queries.own_commitments(officer_of(request), clock.now())
     asked = request.GET.get("compromiso", "")
     chosen = next((one for one in commitments if one[0] == asked), commitments[0] if commitments else None)
-    found = queries.own_milestones(request.actor)
+    found = queries.milestones_to_report(request.actor, clock.now())
     found = found.filter(commitment__public_id=chosen[0] if chosen else "").exclude(standing__status="finished")
     keys = list(found.order_by("order", "pk").values_list("pk", flat=True))
     shown = Paginator(keys, PER_PAGE).get_page(request.GET.get("page"))
@@ -98,7 +98,8 @@ def _keep_rows(request: Request, written: Board, *, way: str) -> int:
 
 
 def _own_board(request: Request, ids: list[str], data: Any) -> Board:
-    found = Milestone.objects.filter(pk__in=queries.own_milestones(request.actor).order_by().values("pk"))
+    own = queries.milestones_to_report(request.actor, clock.now())
+    found = Milestone.objects.filter(pk__in=own.order_by().values("pk"))
     rows = queries.leaves(found.filter(public_id__in=ids), at=clock.now())
     return make_board(rows, data, request.FILES, actor=officer_of(request))
 

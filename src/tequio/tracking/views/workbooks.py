@@ -8,6 +8,7 @@ from typing import Any
 from django.contrib import messages
 from django.contrib.auth.decorators import login_required
 from django.core.files.uploadedfile import SimpleUploadedFile, UploadedFile
+from django.db.models import QuerySet
 from django.http import HttpResponse, QueryDict
 from django.shortcuts import redirect
 from django.utils.translation import gettext as _
@@ -18,6 +19,7 @@ from tequio.files import queries as stored
 from tequio.kit import clock
 from tequio.kit.policy import Refused, require
 from tequio.people.queries import Request
+from tequio.plans.models import Milestone
 from tequio.tracking import actions, imports, policies, queries
 from tequio.tracking.forms import Board, UploadForm, make_board
 from tequio.tracking.imports import Became, Outcome
@@ -36,7 +38,7 @@ def workbook(request: Request) -> HttpResponse:
     if answers := stored.find_held_upload(request.GET.get("book", ""), request.actor):
         body = answers.read()
     else:
-        rows = queries.leaves(queries.own_milestones(request.actor)[: imports.MOST_ROWS], at=clock.now())
+        rows = queries.leaves(_list_milestones(request)[: imports.MOST_ROWS], at=clock.now())
         body = imports.write_workbook(rows, who=str(officer_of(request).office.institution))
     headers = {"Content-Disposition": 'attachment; filename="hitos.xlsx"', "Cache-Control": "private, no-store"}
     return HttpResponse(body, content_type=XLSX, headers=headers)
@@ -86,6 +88,10 @@ def _go_on(request: Request) -> HttpResponse:
     return _show_outcomes(request, outcomes, waiting, book=request.POST["book"], unread=reading.unread, done=done)
 
 
+def _list_milestones(request: Request) -> QuerySet[Milestone]:
+    return queries.milestones_to_report(request.actor, clock.now())
+
+
 def _judge_workbook(
     request: Request, reading: imports.Reading, done: Collection[str] = ()
 ) -> tuple[list[Outcome], Board]:
@@ -93,7 +99,7 @@ def _judge_workbook(
 
     Those of the milestones that are `done` were saved, perhaps otherwise than the workbook says.
     """
-    found = queries.own_milestones(request.actor).filter(public_id__in=[line.id for line in reading.lines])
+    found = _list_milestones(request).filter(public_id__in=[line.id for line in reading.lines])
     rows = {row.milestone.public_id: row for row in queries.leaves(found, at=clock.now())}
     seen = queries.last_changes(row.milestone.pk for row in rows.values())
     outcomes = imports.compare_workbook(reading, rows, seen)

@@ -12,10 +12,10 @@ from tequio.kit.duty import Duty
 from tequio.people.queries import Officer, institution_and_merged
 from tequio.plans.vocab import State
 from tequio.questionnaires.vocab import ResponseState
-from tequio.tracking.formats.models import FilledFormat, ObservationWindow
+from tequio.tracking.formats.models import FilledFormat, FormatEvidence, ObservationWindow
 from tequio.tracking.formats.queries.proofs import returned_indicators
 from tequio.tracking.formats.vocab import FormatState
-from tequio.tracking.queries.duties import mend_piece
+from tequio.tracking.queries.duties import mend_pieces
 
 
 def format_duties(actor: Officer, at: datetime) -> list[Duty]:
@@ -61,5 +61,11 @@ def format_duties(actor: Officer, at: datetime) -> list[Duty]:
         for one in listed
         if one.format.urn not in spoke
     ]
-    back = returned_indicators(actor)
-    return found + [mend_piece(one, one.filled.commitment, one.get_absolute_url()) for one in back]
+    return found + _list_returned(actor)
+
+
+def _list_returned(actor: Officer) -> list[Duty]:
+    back: dict[FilledFormat, list[FormatEvidence]] = {}
+    for piece in returned_indicators(actor):
+        back.setdefault(piece.filled, []).append(piece)
+    return [mend_pieces(some, one.label, one.commitment, some[0].get_absolute_url()) for one, some in back.items()]
