@@ -51,7 +51,9 @@ def test_the_act_says_what_the_scenario_asks(act: Act) -> None:
     assert [one["number"] for one in agreements if one["kind"] == "informative" and not one["vote"]] == [2, 6, 7, 8]
     assert agreements[0]["cites"] == [agreements[8]["id"]]
     assert agreements[4]["observations_until"] == "2020-01-31"
-    assert said.count("Se tuvo por acreditada la suplencia") == 2
+    assert "Se tuvo por acreditado al Comisionado como suplente del IACIP." in said
+    assert "acreditada a la Coordinadora de la Unidad de Transparencia como suplente del Poder Legislativo." in said
+    assert "De los anexos 2, 3, 4 y 5 solo se asienta la dirección" in said
     # The institute counts once with its substitute; the Congress only after hers is accredited.
     assert [one["totals"]["yes"] for one in told["votes"]] == [7, 7, 7, 7, 7, 8]
     (intervention,) = told["interventions"]
@@ -63,7 +65,7 @@ def test_the_act_says_what_the_scenario_asks(act: Act) -> None:
     assert all(one.letter.is_public for one in act.session.papers.exclude(letter=None))
     assert "se abrió la sesión a las 10:00 horas" in said
     assert "concluida la sesión a las 11:42 horas del 18 de enero de 2020" in said
-    assert f"18/a décima octava sesión Ordinaria\nEsta hoja forma parte del acta {act.public_id}" in said
+    assert f"la décima octava sesión ordinaria\nEsta hoja forma parte del acta {act.public_id}" in said
     assert [one.is_signed for one in act.instrument.signatories.all()] == [True] * 8
     assert act.session.sealed_at
 
@@ -99,8 +101,10 @@ def test_the_act_says_what_the_source_says(source: str, act: Act) -> None:
         assert find_letters(ours["text"]) == find_letters(text), ordinal
         assert ours["annexes"] or "anex" not in text, ordinal
     assert find(r"el (viernes .*? de enero)") in told["agreements"][4]["text"]
-    assert find(r"(Lo anterior, con fundamento.*?)\n") in said.splitlines()
-    assert find(r"acta de la (18/a .*? Ordinaria)") in said
+    # The source's «II» is a misread 11.
+    assert find(r"(Lo anterior, con fundamento.*?)\n").replace("II fracc.", "11, fracción") in said.splitlines()
+    assert find(r"acta de la 18/a (.*? Ordinaria)").lower() in said
+    assert find(r"acta de la (18/a .*?) sesión") == act.session.ordinal  # by which the site's search finds it
     sheet = [line.split("\t")[1] for line in find(r"\tFirma\n(.*?)\n\n").splitlines()]
     for ours, theirs in zip(told["signatories"], sheet, strict=True):
         assert fold(theirs.partition("/")[0]) in fold(ours["title"])

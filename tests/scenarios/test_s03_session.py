@@ -325,7 +325,7 @@ def anybody_reads_it(page: Page) -> None:
         f"Anexo 3. Oficio {COMMITTEE}",
         f"Anexo 4. Oficio {CONGRESS}",
     ]
-    assert page.locator(".act h2").last.inner_text() == "Hoja de firmas de la 18/a décima octava sesión Ordinaria"
+    assert page.locator(".act h2").last.inner_text() == "Hoja de firmas de la décima octava sesión ordinaria"
     sheet = page.locator("table.sheet tbody td:first-of-type").all_text_contents()
     assert sheet == [one for one in SEATS if one != "Municipio de León"]
     assert (said.count("Firmó aquí, con verificación en dos pasos"), said.count("Firmó en papel")) == (1, 7)

@@ -15,11 +15,12 @@ from tequio.formalities.signing.models import Instrument
 from tequio.forum.acts import policies, queries
 from tequio.forum.acts.lists import ACTS
 from tequio.forum.acts.models import Act, Addendum
+from tequio.forum.acts.papers.grounds import find_grounds
 from tequio.forum.acts.vocab import HAS_ACT
 from tequio.forum.floor.queries import session_addenda
 from tequio.forum.models import Body
 from tequio.forum.sessions.models import Session
-from tequio.forum.sessions.queries import AGENDA, Matter, session_panels, waiting_matters
+from tequio.forum.sessions.queries import AGENDA, Matter, call_grounds, session_panels, waiting_matters
 from tequio.gatherings.queries import Panel
 from tequio.kit import finding
 from tequio.kit.actor import Actor
@@ -47,6 +48,7 @@ def fill() -> None:
     signing.keepers.add(queries.keeps_sheet)
     signing.stakes.add(tell_stake)
     session_panels.add(show_act)
+    call_grounds.add(lambda session, on: find_grounds(session, on).call)
     session_addenda.add(list_addenda)
     waiting_matters.add(list_unapproved)
 

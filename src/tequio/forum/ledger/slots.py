@@ -9,7 +9,7 @@ from django.utils.translation import gettext as _
 from tequio.forum import queries as bodies
 from tequio.forum.ledger.lists import ATTENDANCE
 from tequio.forum.models import Body, Holder
-from tequio.forum.queries.wording import fill_wording, word_seat
+from tequio.forum.queries.wording import fill_with_seat
 from tequio.forum.sessions.queries import Matter, waiting_matters
 from tequio.forum.sessions.vocab import ItemKind
 from tequio.gatherings.queries import Panel
@@ -35,15 +35,16 @@ def lead_to_attendance(body: Body, actor: Actor, at: datetime) -> Panel | None:
 def list_nominations(body: Body, at: datetime) -> list[Matter]:
     """Bring to the next agenda the substitutes of whom a body has still to take note (R086)."""
     del at
-    return [_put_nomination(one) for one in bodies.waiting_holders(body).select_related("seat__body__jurisdiction")]
+    waiting = bodies.waiting_holders(body).select_related("seat__body__jurisdiction", "seat__institution")
+    return [_put_nomination(one) for one in waiting]
 
 
 def _put_nomination(holder: Holder) -> Matter:
     """Put it below the roll call: whoever is accredited then counts in every other vote."""
-    said = {"post": holder.title, "seat": word_seat(holder.seat.label), "number": holder.letter_number}
+    said = {"post": holder.title, "number": holder.letter_number}
     text = _("Nomination of %(post)s as substitute for the %(seat)s")
     if holder.letter_number:
         text = _("Nomination of %(post)s as substitute for the %(seat)s, by letter %(number)s")
     title = _("Who has held the seat “%(seat)s”") % {"seat": holder.seat.label}
-    words = fill_wording(text, said, "post", "seat")
+    words = fill_with_seat(text, said, holder.seat, "post")
     return Matter(holder.urn, words, holder.get_absolute_url(), title, under=ItemKind.ROLL)

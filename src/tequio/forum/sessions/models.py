@@ -7,6 +7,7 @@ from typing import ClassVar
 from zoneinfo import ZoneInfo
 
 from django.db import models
+from django.utils.text import capfirst
 from django.utils.translation import gettext
 from django.utils.translation import gettext_lazy as _
 
@@ -26,6 +27,7 @@ from tequio.forum.sessions.vocab import (
 )
 from tequio.forum.vocab import LONGEST_LINE, LONGEST_TITLE, Threshold
 from tequio.kit import clock, ids
+from tequio.kit.language import find_language
 from tequio.kit.ordinal import write_alphabetic, write_ordinal, write_roman
 from tequio.kit.policy import YES, Decision, no
 from tequio.kit.route import address_of
@@ -132,12 +134,18 @@ class Session(Publishable):
 
     @property
     def ordinal(self) -> str:
-        """Its number as acts spell it, in Spanish: 18/a décima octava."""
+        """Its number as some acts on paper spell it, by which it is found too: 18/a décima octava."""
         return f"{self.number}/a {write_ordinal(self.number, is_feminine=True)}"
 
     @property
+    def spelled(self) -> str:
+        """Its name within a sentence: décima octava sesión ordinaria."""
+        number = write_ordinal(self.number, is_feminine=True) if find_language() == "es" else self.numeral
+        return gettext("%(numeral)s %(kind)s session") % {"numeral": number, "kind": self.get_kind_display().lower()}
+
+    @property
     def full_name(self) -> str:
-        name = f"{self} ({self.ordinal})"
+        name = str(capfirst(self.spelled))
         return gettext("%(session)s, second call") % {"session": name} if self.first_call_id else name
 
     @property

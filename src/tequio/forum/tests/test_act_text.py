@@ -47,6 +47,8 @@ def test_each_point_is_told_with_its_votes_agreements_and_accreditations(w):
         "a) Contrato",
         "opened at 09:00",
         "as stated above",
+        "It was withdrawn from the agenda.",
+        "Se leyó.",
         "Point IV. ",
         "Point IV, letter a). Contrato\nPresented by: Cultura.",
         "was approved unanimously",
@@ -57,11 +59,10 @@ def test_each_point_is_told_with_its_votes_agreements_and_accreditations(w):
         "letter a), taken up again",
         "Agreement No. 2. Se informa.\nY más.\nFor information, without a vote.\nIt cites: agreement No. 1.",
         "Vecina arrived, as: guest",
-        "Se leyó.",
-        "nothing is noted: point VI.",
-        "These agreements were taken: No. 1 and No. 2.",
-        "Gracias.",
+        "Point VI. ",
         "These minutes were read",
+        "2 agreements were taken: No. 1 and No. 2.",
+        "Gracias.",
         "closed at 10:00",
     )
     assert [one for one in ("“El acta”", "also attended", "In favour:", "were absent") if one in read_words(told)] == []
@@ -77,7 +78,7 @@ def test_each_point_is_told_with_its_votes_agreements_and_accreditations(w):
     holds(told["agreements"][0], due_on="2023-06-13", observations_until="2023-06-14")
     holds(told["agreements"][1], cites=[first.urn], vote=None, number=2)
     retold = read_words(read_draft(put(w.session, is_retold=True)))
-    assert [one for one in ("Issued on", "nothing is noted", "Vote, at", "At 09:00 Vecina") if one in retold] == []
+    assert [one for one in ("Issued on", "Vote, at", "At 09:00 Vecina") if one in retold] == []
 
 
 def test_a_session_without_quorum_has_its_record_without_a_vote(w, monkeypatch):
@@ -94,7 +95,7 @@ def test_a_session_without_quorum_has_its_record_without_a_vote(w, monkeypatch):
         act.document,
         "Second call:",
         "reason: Urge.",
-        "present: 1 of the 3 that count; required: 2. For lack of quorum",
+        "present: 1 of its 3; 2 are required. For lack of quorum",
         "absent: Secretaría de Participación; Vecinas por los Datos.",
         "also attended",
         "not yet accredited, attending remotely",

@@ -94,13 +94,13 @@ def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, boa
 
     said = read_words(document)
     expected = [
-        "presencia de 7 de los 9 integrantes que cuentan para el quórum, cuyo mínimo es de 5",
+        "presencia de 7 de sus 9 integrantes; se requieren 5.",
         "Integrantes sin representación al pasar lista: Asiento 8; Asiento 9.",
         "Hubo debate.",
         "A las 10:05 horas se incorporó a distancia la persona Representante 8 (Asiento 8), con carácter de titular.",
         "Representante 5 (Asiento 5) se excusó de intervenir y de votar en la fracción IV del orden del día.",
         "manifestó:\n<b>100%</b> de acuerdo.",
-        "«Gastar el 50%», que resultó aprobado por mayoría de votos.",
+        "«Gastar el 50%» se aprobó por mayoría de votos.",
         "Votación nominal, a las 10:09 horas: a favor, 5; en contra, 1; abstenciones, 1.\nQuórum: 8 de 9",
         "En contra: Asiento 6.",
         "Con excusa: Asiento 5.",
@@ -110,7 +110,7 @@ def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, boa
         "A las 09:55 horas del 25 de junio de 2024 se incorporó",
         "A las 10:00 horas del 25 de junio de 2024 se reanudó la sesión.",
         "se retiró la persona Representante 7",
-        "desechado, por no reunir los votos requeridos.\nVotación secreta",
+        "se desechó por no reunir los votos requeridos.\nVotación secreta",
         "Lo anterior, con fundamento en el art. 13,  fracc. II.",
         "Se dio por concluida la sesión a las 10:04 horas del 25 de junio de 2024.",
     ]
@@ -198,7 +198,7 @@ def test_a_later_session_approves_it(board: Any) -> None:
     assert queries.find_unapproved(board.body, next_month) == []
     assert standing(second) == Standing.UNVOTED
     said = read_words(actions.freeze_act(**noting(board, first, next_month)).document)
-    assert "aprobado por unanimidad de votos en la II sesión ordinaria, del 24 de julio de 2024." in said
+    assert "se aprobó por unanimidad de votos en la II sesión ordinaria, del 24 de julio de 2024." in said
     with pytest.raises(Refused, match="ya se publicó"):
         floor.strike_step(step=second.log.get(kind="result"), text="Error.", **noting(board, second, next_month))
 

@@ -327,9 +327,9 @@ def test_a_move_says_the_day_that_was_and_a_cancelled_paper_calls_nobody(world: 
 
     actions.change_session(session=session, values={"starts_at": SATURDAY}, reason="No hay sala", **world.who)
     assert "empezar el 23 de enero de 2020 a las 12" in deliver(AT)["suplente@nl.example"].body
-    assert all(words in printed() for words in ("convoca a sus", "Quién convoca", "10:00, hora de Nuevo León"))
+    assert all(words in printed() for words in ("se les convoca", "Atentamente", "10:00 horas, tiempo de Nuevo León"))
     actions.WORKFLOW.withdraw(item=session, reason="Contingencia", **world.who)
-    assert [words in printed() for words in ("se canceló", "convoca a sus", "Quién convoca")] == [True, False, False]
+    assert [words in printed() for words in ("se canceló", "se les convoca", "Atentamente")] == [True, False, False]
 
 
 @pytest.mark.slow

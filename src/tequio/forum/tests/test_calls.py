@@ -198,9 +198,9 @@ def test_the_paper_of_a_call_says_only_what_holds_and_is_public(w):
     said = {"accessibility": "Rampa", "watch_url": "https://example.org/ver", "remote_url": "https://example.org/sala"}
     put(w.session, **said, state="called", mode="both", remote_is_public=True)
     holds(queries.call_document(w.session), **said)
-    assert all(says(one)() for one in (*said.values(), "More than half", "09:00"))
+    assert all(says(one)() for one in (*said.values(), "more than half", "09:00"))
     unless(says("/sala"), w.session, remote_is_public=False, mode="in-person")
-    for words in ("are called", "Who calls it"):
+    for words in ("are called", "Sincerely"):
         unless(says(words), w.session, state="cancelled", is_retold=True)
     item = w.session.papers.create(title="Informe", item=w.session.items.last()).item
     unless(says("Informe"), item, is_withdrawn=True)

@@ -98,7 +98,7 @@ def test_recounts_five_votes_and_annuls_only_those_that_do_not_hold(w):
     ):
         assert words in told
         assert words in read_act(w)
-    assert "Seats present: 5 of the 9" in read_act(w)
+    assert "Seats present: 5 of its 9" in read_act(w)
     actions.close_session(**w.by)
     assert [read_roll(one).marks[0].presence for one in w.seats[4:6]] == ["titular", "absent"]
 
@@ -131,7 +131,7 @@ def test_counts_somebody_from_when_she_was_there_and_gives_her_no_ballot_that_sh
     saved(first, yes=7, is_unanimous=True)
     saved(named, yes=6, is_unanimous=False, is_approved=True)
     saved(late, is_struck=True)
-    assert "Seats present: 7 of the 9" in read_act(w)
+    assert "Seats present: 7 of its 9" in read_act(w)
     correct(w, left=[w.titulars[6]], left_before=named.steps.get(kind="voting"))
     saved(named, is_unanimous=True)
     board = read_board(w.session)

@@ -2,20 +2,21 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from functools import cached_property
 from typing import Any
 
 from django.conf import settings
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
+from django.utils.translation import ngettext, pgettext
 
 from tequio.files.models import File
 from tequio.formalities.correspondence import queries as letters
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block, Run
+from tequio.forum.queries.wording import join_numbers
 from tequio.forum.sessions.models import Item, Paper
 
 
@@ -97,20 +98,49 @@ class Annexes:
         return self.found.setdefault(("letter", letter.pk), made)
 
 
+def note_annexed(annexes: Iterable[Annex]) -> list[Block]:
+    """Return the line that adds some documents to an act, in the order of their numbers."""
+    found = sorted({one.number: one for one in annexes}.values(), key=lambda one: one.number)
+    term = ngettext("Added as annex %(numbers)s", "Added as annexes %(numbers)s", len(found))
+    titles = [blocks.make_link(one.title.rstrip("."), one.anchor) for one in found]
+    return blocks.make_note(term % {"numbers": _list_numbers(found)}, titles)
+
+
 def write_index(annexes: Iterable[Annex]) -> list[Block]:
     """Return the index of annexes, each with what proves that a file is that one; nothing without any."""
+    annexes = list(annexes)
     rows = [
         {"label": one.label, "anchor": one.anchor, "title": one.title, "url": one.url}
         | {"notes": _describe_annex(one), "hashes": _list_hashes(one)}
         for one in annexes
     ]
     columns = [pgettext("act", "Annex"), pgettext("act", "Document")]
-    said = _(
-        "These documents are part of these minutes. Each file is identified by the fingerprint (SHA-256) stated here."
-    )
     index = {"kind": "annexes", "columns": columns, "widths": [1, 8], "rows": rows}
     heading = blocks.make_heading(pgettext("act", "Annexes"), "anexos")
-    return [heading, blocks.make_paragraph(said), index] if rows else []
+    return [heading, blocks.make_paragraph(_introduce_annexes(annexes)), index] if rows else []
+
+
+def _introduce_annexes(annexes: Sequence[Annex]) -> str:
+    """Say which annexes a fingerprint fixes, and which are only an address."""
+    linked = [one for one in annexes if not _list_hashes(one)]
+    hashed = [one for one in annexes if one not in linked]
+    fixed = ngettext(
+        "Annex %(numbers)s is part of these minutes, and is identified by the fingerprint (SHA-256) stated here.",
+        "Annexes %(numbers)s are part of these minutes, and are identified by the fingerprints (SHA-256) stated here.",
+        len(hashed),
+    )
+    loose = ngettext(
+        "Of annex %(numbers)s only the address is stated: it has no fingerprint, and what it says may change.",
+        "Of annexes %(numbers)s only the addresses are stated: they have no fingerprint, and what they say may change.",
+        len(linked),
+    )
+    return " ".join(
+        said % {"numbers": _list_numbers(some)} for said, some in ((fixed, hashed), (loose, linked)) if some
+    )
+
+
+def _list_numbers(annexes: Sequence[Annex]) -> str:
+    return join_numbers(one.number for one in annexes)
 
 
 def _describe_annex(annex: Annex) -> list[str]:

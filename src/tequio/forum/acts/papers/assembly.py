@@ -9,7 +9,7 @@ from typing import Any
 from django.conf import settings
 from django.utils import translation
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext, pgettext
+from django.utils.translation import pgettext
 
 from tequio.files.models import File
 from tequio.forum.acts import queries
@@ -26,7 +26,7 @@ from tequio.forum.acts.vocab import CLOSING, LEGAL_BASIS, OPENING, QUORUM_BASIS,
 from tequio.forum.floor.models import Agreement, Step
 from tequio.forum.floor.queries import Floor, read_floor
 from tequio.forum.floor.vocab import StepKind
-from tequio.forum.queries.wording import fill_wording, word_body
+from tequio.forum.queries.wording import fill_wording, spell_count, word_body
 from tequio.forum.sessions.models import Item
 from tequio.forum.sessions.vocab import SessionState
 from tequio.kit.days import spell_day
@@ -55,13 +55,11 @@ def assemble_act(act: Act, *, legal_basis: str = "", with_blanks: bool = False) 
     """Assemble an act in the language of the place, whoever asks. The same session makes the same document.
 
     The extract of an act on paper has none of the draft's words: only the `legal_basis` that was read in that paper.
-    `with_blanks`, it has the free places in which nothing is written yet: for a file to edit.
+    `with_blanks`, it has the free places in which nothing is written yet, and does not say so: for a file to edit.
     """
     session, floor, approval = act.session, read_floor(act.session), queries.find_approval(act)
     steps, items = queries.complete_steps(floor), queries.list_agenda(session)
     declared = floor.opening
-    # The vote that approves it is told at its end.
-    last = approval.vote.pk if approval.vote and approval.is_given else None
     is_own, is_held = act.kind != ActKind.PAPER, session.state != SessionState.NOT_HELD
     words = act.words if is_own else {LEGAL_BASIS: legal_basis}
     approved = queries.list_approved_papers(session) if is_own and is_held else []
@@ -70,17 +68,17 @@ def assemble_act(act: Act, *, legal_basis: str = "", with_blanks: bool = False) 
     with translation.override(settings.LANGUAGE_CODE):
         officers, grounds = find_officers(act, floor), find_grounds(session) if is_own else Grounds()
         course, lines = Course(session, items, words, approved), sheet.list_lines(act, floor, officers)
-        told = course.tell_steps([one for one in steps if not (one.kind == StepKind.RESULT and one.vote_id == last)])
+        told = course.tell_steps(steps, approval.vote if approval.is_given else None)
         annexed = list(course.annexes.found.values())
         said = _word_beginning(act, floor, items, officers, words.get(QUORUM_BASIS) or grounds.quorum)
         if is_held:
             said += [blocks.make_heading(_("Course of the session"), "desarrollo")]
-            said += [blocks.make_narrative(OPENING, words.get(OPENING, "")), *told]
-            said += course.offer_unreached() if with_blanks else []
+            said += [blocks.make_narrative(OPENING, words.get(OPENING, ""))]
+            said += told if with_blanks else course.fill_points(told, is_extract=not is_own)
         has_votes = any(one.kind == StepKind.RESULT for one in steps)
         said += _word_basis(words.get(LEGAL_BASIS, ""), (words.get(VOTES_BASIS) or grounds.votes) * has_votes)
         said += [
-            *_tell_ending(act, course, approval),
+            *_tell_ending(act, course),
             *annexes.write_index(annexed),
             *_write_sheet(act, lines, officers),
         ]
@@ -171,8 +169,8 @@ def _word_basis(basis: str, of_votes: str) -> list[Block]:
     said = [
         part
         for sentence, words in (
-            (_("The votes were taken on the basis of %(basis)s"), of_votes),
             (_("The foregoing, on the basis of %(basis)s"), basis),
+            (_("The votes were taken on the basis of %(basis)s"), of_votes),
         )
         if words
         for part in blocks.split_paragraphs(sentence % {"basis": end_sentence(words)})
@@ -184,32 +182,25 @@ def _count_agreements(course: Course) -> Block:
     if not course.agreements:
         return blocks.make_paragraph(_("No agreement was taken."), anchor="acuerdos")
     named = [run for one in course.agreements for run in (", ", one)][1:]
-    if len(named) > 1:
-        named[-2] = " " + _("and") + " "
-    lead = ngettext("This agreement was taken:", "These agreements were taken:", len(course.agreements))
+    if len(named) == 1:
+        return blocks.make_paragraph(course.agreements[0] | {"text": _("One agreement was taken.")}, anchor="acuerdos")
+    named[-2] = " " + _("and") + " "
+    lead = _("%(count)s agreements were taken:") % {"count": spell_count(len(course.agreements))}
     return blocks.make_paragraph(f"{lead} ", *named, ".", anchor="acuerdos")
 
 
-def _tell_ending(act: Act, course: Course, approval: Approval) -> list[Block]:
+def _tell_ending(act: Act, course: Course) -> list[Block]:
     session, words = act.session, course.words
     said = [blocks.make_heading(pgettext("act", "Closing"), "cierre")]
     if session.state == SessionState.NOT_HELD:
         said += [blocks.make_narrative(place, words.get(place, "")) for place in (OPENING, CLOSING)]
         return [*said, blocks.make_paragraph(_("This record is drawn up for all due purposes, and signed below."))]
     said += [_count_agreements(course), blocks.make_narrative(CLOSING, words.get(CLOSING, ""))]
-    vote = approval.vote if approval.is_given else None
-    if vote and vote.session_id == session.pk:
-        read = _("These minutes were read, and their text was %(result)s.") % {"result": votes.say_result(vote)}
-        said += [blocks.make_paragraph(read), *votes.note_count(session, vote)]
     if session.closed_at:
         closed = _("The session was closed %(hour)s. Those who took part sign below.")
         said += [blocks.make_paragraph(closed % {"hour": say_hour(session, session.closed_at, with_day=True)})]
     else:
         said += [blocks.make_paragraph(_("The closing hour is written here when the session is closed."))]
-    if vote and vote.session_id != session.pk:
-        later = _("The text of these minutes was %(result)s in the %(session)s, of %(day)s.")
-        later %= {"result": votes.say_result(vote), "session": vote.session, "day": spell_day(find_day(vote.session))}
-        said += [blocks.make_paragraph(later), *votes.note_count(vote.session, vote)]
     return said
 
 

@@ -9,15 +9,17 @@ from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from tequio.forum.acts.papers import blocks, votes
-from tequio.forum.acts.papers.annexes import Annexes
+from tequio.forum.acts.papers.annexes import Annexes, note_annexed
 from tequio.forum.acts.papers.blocks import Block
-from tequio.forum.acts.papers.phrases import begin_sentence, end_sentence, say_hour, word_attendee
+from tequio.forum.acts.papers.phrases import begin_sentence, close_apposition, end_sentence, say_hour, word_attendee
 from tequio.forum.floor.models import Agreement, Step, Vote
 from tequio.forum.floor.vocab import AgreementKind, StepKind, VotePurpose
-from tequio.forum.queries.wording import fill_wording, word_seat
+from tequio.forum.models import Holder
+from tequio.forum.queries.wording import fill_with_seat, fill_wording, find_article
 from tequio.forum.sessions.models import Item, Paper, Session
-from tequio.forum.sessions.vocab import ItemKind, SessionState
+from tequio.forum.sessions.vocab import ItemKind
 from tequio.kit.days import spell_day
+from tequio.people.vocab import Sex
 
 _OF_A_POINT = (StepKind.ITEM, StepKind.INTERVENTION, StepKind.RESULT, StepKind.AGREEMENT, StepKind.ACCREDITATION)
 
@@ -31,48 +33,70 @@ class Course:
         self.session, self.words, self.annexes = session, words, Annexes()
         self.items = {one.pk: one for one in items}
         self.reached: set[int] = set()
+        self.taken: set[int] = set()  # those of them that a step names
+        self.told: set[int] = set()  # the points below which something of their own stands
         self.present: Item | None = None
         self.approved = list(approved)
         self.agreements: list[blocks.Run] = []
         self.last_vote: int | None = None
 
-    def tell_steps(self, steps: Sequence[Step]) -> list[Block]:
-        """Return what happened, then the points of which only a narrative tells, and those that were not reached."""
+    def tell_steps(self, steps: Sequence[Step], approval: Vote | None = None) -> list[Block]:
+        """Return what happened, with every point of the agenda. `approval` is the vote that approved this act."""
         said: list[Block] = []
         for one in self.items.values():
             if one.kind == ItemKind.ROLL:
-                said += [*self._enter_item(one), blocks.make_paragraph(_("It was dealt with as stated above."))]
+                said += self._put_below(one, [blocks.make_paragraph(_("It was dealt with as stated above."))])
+        signing = next((one for one in self.items.values() if one.kind == ItemKind.ACT), None)
         for step in dropwhile(lambda one: one.kind != StepKind.OPENING, steps):
-            told = self._tell_step(step)
-            if step.kind in _OF_A_POINT and (item := self._find_item(step)):
-                said += self._enter_item(item)
-            said += told
-        for one in self.items.values():
-            if one.pk not in self.reached and one.public_id in self.words:
-                said += self._enter_item(one)
-        said = list(self._fill_points(said))
-        left = [one.cite for one in self.items.values() if one.pk not in self.reached and not one.is_withdrawn]
-        if left and self.session.state == SessionState.CLOSED and not self.session.is_retold:
-            said += blocks.make_note(_("Points of which nothing is noted"), left)
-        return said
+            if approval and step.kind == StepKind.RESULT and step.vote_id == approval.pk:
+                self.last_vote = approval.pk
+                said += self._put_below(signing, votes.tell_approval(self.session, approval))
+            elif step.kind in _OF_A_POINT:
+                said += self._put_below(self._find_item(step), self._tell_step(step))
+            else:
+                said += self._tell_step(step)
+        if approval and approval.session_id != self.session.pk:
+            said += self._put_below(signing, votes.tell_approval(self.session, approval))
+        self.taken = set(self.reached)
+        return self._add_unreached(said)
 
-    def offer_unreached(self) -> list[Block]:
-        """Return a free place for each point of which nothing is noted."""
-        said: list[Block] = []
-        for one in self.items.values():
-            if one.pk not in self.reached and not one.is_withdrawn:
-                said += self._enter_item(one)
-        return said
-
-    def _fill_points(self, said: list[Block]) -> Iterator[Block]:
-        """Leave no point as a bare heading, but one whose sub-items follow."""
-        parents = {f"punto-{one.parent.public_id}" for one in self.items.values() if one.parent}
-        for at, part in enumerate(said):
+    def fill_points(self, said: Sequence[Block], *, is_extract: bool) -> Iterator[Block]:
+        """Say below each point of which nothing is noted or written that this is so; not if its sub-items follow."""
+        parents = {one.parent_id for one in self.items.values()}
+        bare = {one.public_id: one for one in self.items.values() if one.pk not in self.told | parents}
+        for part in said:
             yield part
-            if not blocks.is_blank(part) or said[at - 1]["kind"] != "heading" or said[at - 1]["anchor"] in parents:
-                continue
-            if all(one["kind"] == "heading" for one in said[at + 1 : at + 2]):
-                yield blocks.make_paragraph(_("This point was taken up."))
+            if blocks.is_blank(part) and (item := bare.get(part["place"])):
+                yield blocks.make_paragraph(_("See the signed minutes.") if is_extract else self._say_of_bare(item))
+
+    def _say_of_bare(self, item: Item) -> str:
+        if item.kind == ItemKind.GENERAL:
+            return _("No general matters were noted.")
+        if item.kind == ItemKind.ACT:
+            return _("These minutes are still to be approved.")
+        return (
+            _("No interventions were noted.")
+            if item.pk in self.taken
+            else _("It is not on record that it was taken up.")
+        )
+
+    def _put_below(self, item: Item | None, told: list[Block]) -> list[Block]:
+        said = [*(self._enter_item(item) if item else ()), *told]
+        if told and self.present:
+            self.told.add(self.present.pk)
+        return said
+
+    def _add_unreached(self, said: list[Block]) -> list[Block]:
+        """Put each point that no step names after all that stand before it in the agenda."""
+        at = 0
+        for one in self.items.values():
+            if one.pk not in self.reached:
+                self.present = None
+                said[at:at] = self._enter_item(one)
+            headings = [n for n, part in enumerate(said) if part["kind"] == "heading"]
+            own = next(n for n in headings if said[n]["anchor"] == _anchor_item(one))
+            at = max(at, next((n for n in headings if n > own), len(said)))
+        return said
 
     def _find_item(self, step: Step) -> Item | None:
         about = step.agreement or step.vote or step
@@ -88,9 +112,13 @@ class Course:
             yield blocks.make_paragraph(blocks.make_strong(_("%(cite)s, taken up again.") % {"cite": title}))
             return
         self.reached.add(item.pk)
-        yield blocks.make_heading(f"{title}. {' '.join(item.text.split())}", f"punto-{item.public_id}", 2)
-        yield from blocks.make_note(pgettext("act", "Presented by"), [item.presenter])
-        yield blocks.make_narrative(item.public_id, self.words.get(item.public_id, ""), 2)
+        yield blocks.make_heading(f"{title}. {' '.join(item.text.split())}", _anchor_item(item), 2)
+        if item.is_withdrawn:
+            yield blocks.make_paragraph(_("It was withdrawn from the agenda."))
+        else:
+            yield from blocks.make_note(pgettext("act", "Presented by"), [item.presenter])
+        if not item.is_withdrawn or self.words.get(item.public_id):
+            yield blocks.make_narrative(item.public_id, self.words.get(item.public_id, ""), 2)
 
     def _tell_step(self, step: Step) -> list[Block]:
         if step.kind == StepKind.RESULT and step.vote:
@@ -106,7 +134,7 @@ class Course:
         said = {"hour": hour, "cite": step.item.cite if step.item else ""}
         if step.attendee:
             said |= {"who": word_attendee(step.attendee), "capacity": step.attendee.get_capacity_display().lower()}
-            sentence = fill_wording(_say_of_attendee(step), said, "who")
+            sentence = fill_wording(close_apposition(_say_of_attendee(step), step.attendee.name), said, "who")
         else:
             sentence = self._say_of_session(step) % said
         if not sentence:
@@ -130,9 +158,10 @@ class Course:
         if (holder := step.holder) is None:
             return []
         who = ", ".join(filter(None, (holder.name, holder.title)))
-        sentence = _("%(who)s was accredited as the substitute in the %(seat)s.")
-        named = {"who": who.removesuffix("."), "seat": word_seat(holder.seat.label)}
-        said = [blocks.make_paragraph(begin_sentence(fill_wording(sentence, named, "seat", "who")))]
+        sentence = fill_with_seat(
+            close_apposition(_say_accredited(holder), holder.name), {"who": who}, holder.seat, "who"
+        )
+        said = [blocks.make_paragraph(end_sentence(begin_sentence(sentence).removesuffix(".")))]
         if holder.letter:
             annex = self.annexes.name_letter(holder.letter, self._find_item(step) or self.present)
             said += blocks.make_note(pgettext("act", "Named by"), [annex.link])
@@ -143,7 +172,7 @@ class Course:
             return []
         item, papers = self.items.get(vote.item_id or 0), [one for one in self.approved if one.item_id == vote.item_id]
         self.approved = [one for one in self.approved if one not in papers]
-        return blocks.make_note(pgettext("act", "Annexed"), [self.annexes.name_paper(one, item).link for one in papers])
+        return note_annexed([self.annexes.name_paper(one, item) for one in papers])
 
     def _tell_agreement(self, agreement: Agreement) -> list[Block]:
         """State an agreement; its vote is named only where another was taken in between."""
@@ -157,19 +186,19 @@ class Course:
                 blocks.make_paragraph(end_sentence(begin_sentence(_("for information, without a vote"))), style="note")
             )
         is_apart = vote is not None and (vote.pk != self.last_vote or vote.item_id != agreement.item_id)
-        voted = [f"«{' '.join(vote.question.split())}», {votes.say_result(vote)}"] if vote and is_apart else []
-        annexed = [self.annexes.name_paper(one, item).link for one in agreement.papers.all()]
-        due, until = (spell_day(one) if one else "" for one in (agreement.due_on, agreement.observations_until))
+        voted = [f"«{' '.join(vote.question.split())}» {votes.say_result(vote)}"] if vote and is_apart else []
+        due = spell_day(agreement.due_on) if agreement.due_on else ""
         for term, parts in (
             (pgettext("act", "Taken"), voted),
             (pgettext("act", "It cites"), map(self._cite_agreement, agreement.cites.all())),
             (pgettext("act", "Responsible"), [agreement.responsible.name if agreement.responsible else ""]),
             (pgettext("act", "Due"), [due]),
-            (_("Observations are received until"), [until]),
-            (pgettext("act", "Annexed"), annexed),
         ):
             said += blocks.make_note(term, parts)
-        return said
+        if until := agreement.observations_until:
+            received = _("Observations are received until %(day)s.") % {"day": spell_day(until)}
+            said.append(blocks.make_paragraph(received, style="note"))
+        return said + note_annexed([self.annexes.name_paper(one, item) for one in agreement.papers.all()])
 
     def _cite_agreement(self, cited: Agreement) -> str | blocks.Run:
         name = _("agreement %(ordinal)s") % {"ordinal": cited.ordinal}
@@ -190,6 +219,22 @@ def _say_of_attendee(step: Step) -> str:
         StepKind.RECUSAL: _("%(who)s stood aside from this point of the agenda, and has no vote in it: %(cite)s."),
         StepKind.INTERVENTION: _("%(who)s took the floor and stated:"),
     }.get(StepKind(step.kind), "")
+
+
+def _say_accredited(holder: Holder) -> str:
+    """Choose the sentence that agrees with the article of a post, or with the sex that was given with a name."""
+    article = (
+        {Sex.WOMEN.value: "la", Sex.MEN.value: "el"}.get(holder.sex, "") if holder.name else find_article(holder.title)
+    )
+    if article == "el":
+        return pgettext("man", "%(who)s was accredited as the substitute in the %(seat)s.")
+    if article:
+        return pgettext("woman", "%(who)s was accredited as the substitute in the %(seat)s.")
+    return _("%(who)s was accredited as the substitute in the %(seat)s.")
+
+
+def _anchor_item(item: Item) -> str:
+    return f"punto-{item.public_id}"
 
 
 def _anchor_agreement(agreement: Agreement) -> str:

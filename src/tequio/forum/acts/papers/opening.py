@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 
 from django.utils.translation import gettext as _
-from django.utils.translation import pgettext
+from django.utils.translation import ngettext, pgettext
 
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block
@@ -68,7 +68,10 @@ def tell_quorum(session: Session, steps: Sequence[Step], declared: Step, basis: 
     """Return the declaration that there was quorum, or none, with the list of who made it and who else was there."""
     frozen, labels, present = declared.frozen, label_seats(session), _find_present(steps, declared)
     figures = read_figures(frozen) | {"hour": say_hour(session, declared.when)}
-    roll = _("The roll was called. Seats present: %(present)s of the %(seats)s that count; required: %(needed)s.")
+    roll = _("The roll was called. Seats present: %(present)s of the %(seats)s that count")
+    if figures["seats"] == len(labels):
+        roll = _("The roll was called. Seats present: %(present)s of its %(seats)s")
+    roll += "; " + ngettext("%(needed)s is required.", "%(needed)s are required.", frozen["needed"])
     if declared.kind == StepKind.OPENING:
         verdict = _("Therefore a legal quorum was declared, and the session was opened %(hour)s.")
     else:
@@ -87,7 +90,7 @@ def tell_quorum(session: Session, steps: Sequence[Step], declared: Step, basis: 
         blocks.make_heading(_("Attendance and quorum"), "quorum"),
         blocks.make_paragraph(f"{f'{roll} {verdict}' % figures} {rests}".strip()),
         *blocks.split_paragraphs(declared.text, "quote"),
-        *blocks.make_table([pgettext("act", "Seat"), *columns], rows, (4, 4, 6, 4, 2)),
+        *blocks.make_table([pgettext("act", "Seat"), *columns], rows, (6, 4, 6, 4, 2)),
         *blocks.make_note(_("Seats that were absent"), name_seats(session, set(labels) - set(frozen["filled"]))),
         *([blocks.make_paragraph(_("These also attended, without counting for the quorum:"))] if others else []),
         *blocks.make_table(columns, others, (4, 5, 5, 3)),

@@ -5,14 +5,12 @@ from __future__ import annotations
 from datetime import date, datetime
 from zoneinfo import ZoneInfo
 
-from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
 from tequio.forum.floor.models import Attendee
 from tequio.forum.queries.wording import word_post
 from tequio.forum.sessions.models import Session
 from tequio.kit.days import spell_day
-from tequio.kit.ordinal import write_ordinal
 from tequio.kit.text import fold
 
 
@@ -31,9 +29,8 @@ def find_day(session: Session) -> date:
 
 
 def spell_session(session: Session) -> str:
-    """Name a session as a signature sheet does: 18/a décima octava sesión Ordinaria."""
-    said = {"n": session.number, "ordinal": write_ordinal(session.number, is_feminine=True)}
-    return _("%(kind)s session number %(n)s (%(ordinal)s)") % (said | {"kind": session.get_kind_display()})
+    """Name a session as a signature sheet does: décima octava sesión ordinaria."""
+    return session.spelled
 
 
 def name_attendee(one: Attendee) -> str:
@@ -44,8 +41,13 @@ def name_attendee(one: Attendee) -> str:
 
 def word_attendee(one: Attendee) -> str:
     """Return the same as a sentence says it."""
-    post = one.title if fold(one.institution) in fold(one.title) else word_post(one.title, one.institution)
+    post = word_post(one.title, one.institution)
     return f"{one.name}, {post}" if one.name else post
+
+
+def close_apposition(message: str, name: str) -> str:
+    """Put a comma after the post that follows a `name`, where the sentence goes on."""
+    return message.replace("%(who)s ", "%(who)s, ") if name else message
 
 
 def begin_sentence(words: str) -> str:

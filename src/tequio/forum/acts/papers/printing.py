@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from base64 import b64encode
 from collections.abc import Iterable, Iterator, Mapping
+from dataclasses import replace
 from datetime import date
 from pathlib import Path
 from typing import Any
@@ -15,6 +16,7 @@ from tequio.files import queries as files
 from tequio.forum.acts import queries
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers.blocks import Block
+from tequio.kit.days import spell_day
 from tequio.paper import typeset
 from tequio.paper.notice import read_notice
 from tequio.paper.writing import Letterhead, Passage
@@ -56,9 +58,10 @@ def _set_blocks(parts: Iterable[Block], pictures: Mapping[str, bytes]) -> Iterat
 
 
 def make_head(act: Act, document: Mapping[str, Any]) -> Letterhead:
-    """Return the letterhead of a document, in its language."""
+    """Return the letterhead of a document, in its language. It names no town: a body may meet in any."""
     with translation.override(document["language"]):
-        return make_letterhead(act.jurisdiction, authority=document["body"], day=date.fromisoformat(document["dated"]))
+        day = spell_day(date.fromisoformat(document["dated"]))
+        return replace(make_letterhead(act.jurisdiction, authority=document["body"]), place_and_day=day)
 
 
 def write_pdf(

@@ -11,11 +11,14 @@ from django.utils.translation import pgettext
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block
 from tequio.forum.acts.papers.counting import name_seats, read_figures
-from tequio.forum.acts.papers.phrases import say_hour
+from tequio.forum.acts.papers.phrases import find_day, say_hour
 from tequio.forum.floor.models import Vote
-from tequio.forum.floor.vocab import Ballot, VoteMethod
+from tequio.forum.floor.vocab import Ballot, VoteMethod, VotePurpose
 from tequio.forum.sessions.models import Session
+from tequio.forum.sessions.vocab import SKELETON, ItemKind
+from tequio.kit.days import spell_day
 from tequio.kit.event import json_value
+from tequio.kit.text import fold
 
 
 def say_result(vote: Vote) -> str:
@@ -34,9 +37,22 @@ def say_result(vote: Vote) -> str:
 def tell_vote(session: Session, vote: Vote) -> list[Block]:
     """Return the paragraph of a vote, with its count below."""
     said = {"question": " ".join(vote.question.split()).rstrip(".")}
-    before, _result, after = _("The matter “%(question)s” was put to a vote, and was {result}.").rpartition("{result}")
+    sentence = _("The matter “%(question)s” was put to a vote, and was {result}.")
+    usual = (pgettext("act", "Agenda"), VotePurpose.AGENDA.label, ItemKind.AGENDA.label, SKELETON[ItemKind.AGENDA])
+    if vote.purpose == VotePurpose.AGENDA and fold(said["question"]) in {fold(str(one)) for one in usual}:
+        sentence = _("The agenda was put to a vote, and was {result}.")
+    before, _result, after = sentence.rpartition("{result}")
     paragraph = blocks.make_paragraph(before % said, blocks.make_strong(say_result(vote)), after)
     return [paragraph, *note_count(session, vote)]
+
+
+def tell_approval(session: Session, vote: Vote) -> list[Block]:
+    """Return that the act of a session was approved, in it or in a later one, with the count."""
+    said = {"result": say_result(vote), "session": vote.session, "day": spell_day(find_day(vote.session))}
+    sentence = _("These minutes were read, and their text was %(result)s.")
+    if vote.session_id != session.pk:
+        sentence = _("The text of these minutes was %(result)s in the %(session)s, of %(day)s.")
+    return [blocks.make_paragraph(sentence % said), *note_count(vote.session, vote)]
 
 
 def note_count(session: Session, vote: Vote) -> list[Block]:

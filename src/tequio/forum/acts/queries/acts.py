@@ -100,7 +100,7 @@ def list_agenda(session: Session) -> list[Item]:
 def complete_steps(floor: Floor) -> list[Step]:
     """Return the steps that stand, with all that an act tells of them, in a fixed number of queries."""
     steps = floor.steps
-    prefetch_related_objects(steps, "holder__letter__scan", "holder__letter__jurisdiction")
+    prefetch_related_objects(steps, "holder__letter__scan", "holder__letter__jurisdiction", "holder__seat__institution")
     prefetch_related_objects(
         [one.agreement for one in steps if one.agreement],
         "vote",

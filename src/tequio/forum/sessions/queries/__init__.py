@@ -24,6 +24,8 @@ from tequio.forum.sessions.queries.sessions import (
     AGENDA,
     Panel,
     call_document,
+    call_grounds,
+    find_chair,
     find_session,
     offer_number,
     paper_files_kept,
@@ -33,5 +35,6 @@ from tequio.forum.sessions.queries.sessions import (
     session_panels,
     sessions_at_hand,
     sessions_of_files,
+    sessions_with_chair,
     write_call_text,
 )

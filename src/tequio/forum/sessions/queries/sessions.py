@@ -3,30 +3,36 @@
 from __future__ import annotations
 
 from collections.abc import Collection, Iterable
-from datetime import datetime
+from datetime import date, datetime
 from typing import Any
+from zoneinfo import ZoneInfo
 
-from django.db.models import QuerySet
+from django.db.models import OuterRef, Q, QuerySet, Subquery
+from django.db.models.functions import JSONObject, TruncDate
 from django.http import Http404
 from django.shortcuts import get_object_or_404
 
 from tequio.files.queries import Use
-from tequio.forum.models import Body
+from tequio.forum.models import Body, Holder
 from tequio.forum.queries import keeps
 from tequio.forum.sessions.models import Item, Paper, Session
 from tequio.forum.sessions.queries.agenda import read_agenda
 from tequio.forum.sessions.vocab import SessionState
+from tequio.forum.vocab import Capacity
 from tequio.gatherings.queries import Panel as Panel
 from tequio.kit.actor import Actor
 from tequio.kit.canonical import encode_document
 from tequio.kit.ordinal import MOST
 from tequio.kit.slot import Slot
+from tequio.people.models import Jurisdiction
 from tequio.people.queries import Request
 from tequio.record import queries as record
 
 AGENDA = 50  # the order of the agenda among the panels
 # More sections of a session's page: filled by the subjects above.
 session_panels: Slot[[Session, Actor, datetime], Panel | None] = Slot("forum.session_panels")
+# What a call that is issued on a day rests on, in words that follow «on the basis of»; empty without rules in force.
+call_grounds: Slot[[Session, date], str] = Slot("forum.call_grounds")
 
 
 def sessions_at_hand() -> QuerySet[Session]:
@@ -39,9 +45,34 @@ def public_sessions() -> QuerySet[Session]:
     return sessions_at_hand().exclude(state=SessionState.DRAFT).select_related("first_call")
 
 
-def find_session(request: Request, public_id: str) -> Session:
+def sessions_with_chair(place: Jurisdiction) -> QuerySet[Any]:
+    """Return every session with its `chair`: who presided over its body when its call last changed, or None."""
+    at, day = OuterRef("changed_at"), OuterRef("changed_on")
+    sitting = Holder.objects.filter(
+        Q(ended_at=None) | Q(ended_at__gt=at),
+        Q(term_ends_on=None) | Q(term_ends_on__gte=day),
+        Q(seat__starts_on=None) | Q(seat__starts_on__lte=day),
+        Q(seat__ends_on=None) | Q(seat__ends_on__gte=day),
+        seat__body=OuterRef("body"),
+        seat__presides=True,
+        capacity=Capacity.TITULAR,
+        since__lte=at,
+    )
+    named = sitting.values(said=JSONObject(name="name", title="title", institution="seat__institution__name"))
+    found = sessions_at_hand().alias(changed_on=TruncDate("changed_at", tzinfo=ZoneInfo(place.time_zone)))
+    return found.annotate(chair=Subquery(named[:1]))
+
+
+def find_chair(session: Session) -> Any:
+    """Return the `chair` of a session; no query if it was read with it."""
+    found: Any = session if hasattr(session, "chair") else sessions_with_chair(session.jurisdiction).get(pk=session.pk)
+    return found.chair
+
+
+def find_session(request: Request, public_id: str, among: QuerySet[Session] | None = None) -> Session:
     """Return the session of an address, if its reader may see it; else raise Http404."""
-    found = get_object_or_404(sessions_at_hand(), body__jurisdiction=request.jurisdiction, public_id=public_id)
+    among = sessions_at_hand() if among is None else among
+    found = get_object_or_404(among, body__jurisdiction=request.jurisdiction, public_id=public_id)
     if not (found.is_public or keeps(request.actor, found.body)):
         raise Http404
     return found

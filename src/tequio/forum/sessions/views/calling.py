@@ -26,7 +26,7 @@ from tequio.web.forms import RefusableForm, posted, showing_refusals
 from tequio.web.page import page
 from tequio.web.views.forms import answer_form
 from tequio.web.views.workflow import WorkflowPages, link_to
-from tequio.web.ways import Link
+from tequio.web.ways import COPIED, Link
 
 
 def _word_step(session: Session, step: str) -> dict[str, Any]:
@@ -44,10 +44,11 @@ PAGES = WorkflowPages(actions.WORKFLOW, queries.find_session, "body", _word_step
 
 @login_required
 def draft_session(request: Request, public_id: str) -> HttpResponse:
-    """Write down a session of a body; with `?copiar`, one that begins as its last did."""
+    """Write down a session of a body; with `?copia`, one that begins as the one named did, or else its last."""
     body = find_body(request, public_id)
     require(can_change_body(request.actor, body))
-    like = body.sessions.exclude(state=SessionState.DRAFT).first() if "copiar" in request.GET else None
+    earlier, named = body.sessions.exclude(state=SessionState.DRAFT), request.GET.get(COPIED)
+    like = None if named is None else earlier.filter(public_id=named).first() or earlier.first()
     copied = _("It has the place, the hour and the standing agenda of the %(session)s. Choose its day.")
     lede = _("First when and where; then its agenda. Nobody is told until you send the call.")
     return answer_form(
@@ -56,6 +57,7 @@ def draft_session(request: Request, public_id: str) -> HttpResponse:
         partial(actions.draft_session, body=body),
         title=_("Prepare a session"),
         lede=copied % {"session": like} if like else lede,
+        shortcut=Link(_("Copy the last session"), f"?{COPIED}=1") if not like and earlier.exists() else None,
         button=_("Go on to the agenda"),
         back=Link(body, body.get_absolute_url()),
         then=lambda made: redirect(made.address("agenda")),

@@ -26,7 +26,7 @@ from tequio.record import queries as record
 from tequio.web.downloads import answer_file
 from tequio.web.page import page
 from tequio.web.views.workflow import Buttons
-from tequio.web.ways import Link
+from tequio.web.ways import COPIED, Link
 
 
 @require_safe
@@ -60,7 +60,7 @@ def download_session(request: Request, public_id: str) -> HttpResponse:
 @require_safe
 def download_call(request: Request, public_id: str) -> HttpResponse:
     """Hand over the call as PDF; of a draft, to whoever keeps it."""
-    session = queries.find_session(request, public_id)
+    session = queries.find_session(request, public_id, queries.sessions_with_chair(request.jurisdiction))
     name = f"convocatoria-{session.numeral.lower()}-{session.on}"
     return answer_file("pdf", name, exports.write_call_pdf(session), is_open=session.is_public)
 
@@ -149,7 +149,12 @@ def _list_verbs(request: Request, session: Session, buttons: Buttons) -> list[Li
     }
     may_write = policies.can_write_agenda(request.actor, session)
     verbs = [Link(_("Work on the agenda"), session.address("agenda"))] if may_write else []
-    return verbs + [Link(said, buttons.urls[step]) for step, said in words.items() if step in buttons.urls]
+    verbs += [Link(said, buttons.urls[step]) for step, said in words.items() if step in buttons.urls]
+    if session.is_public and not session.body.dissolved_on:
+        verbs.append(
+            Link(_("Copy this session"), f"{session.body.address('draft_session')}?{COPIED}={session.public_id}")
+        )
+    return verbs
 
 
 def _find_next_step(session: Session, at: datetime) -> Link | None:
