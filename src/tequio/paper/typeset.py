@@ -41,6 +41,7 @@ from tequio.paper.writing import (
 )
 
 _FEW_ENTRIES = 12  # that have room on the title page
+_FEW_PAGES = 3  # of text and pictures, without headings and gaps
 _CONTENTS = gettext_noop("Contents")
 _LONGEST_WORD = 24
 _ARMS_HEIGHT, _ARMS_WIDTH = 1.7, 5.0
@@ -222,8 +223,16 @@ def _list_blocks(paper: Paper) -> Iterator[Block]:
 def _contents_data(paper: Paper) -> dict[str, Any]:
     depth = paper.contents_depth
     entries = sum(isinstance(one, Heading) and one.level <= depth for one in paper.blocks)
-    is_short = fits_title_page(paper, entries)
+    is_short = fits_title_page(paper, entries) or bool(paper.cover and _is_brief(paper))
     return {"title": name_contents(paper.language), "depth": depth, "entries": entries, "is_short": is_short}
+
+
+def _is_brief(paper: Paper) -> bool:
+    """Say whether a paper is too brief for a page of contents."""
+    blocks = list(_list_blocks(paper))
+    pictures = sum(isinstance(one, Photo | Picture) for one in blocks)
+    letters = sum(len(text) for one in blocks for text in _list_texts(one))
+    return letters / _WHOLE_PAGE + pictures / 3 < _FEW_PAGES
 
 
 def fits_title_page(paper: Paper, entries: int) -> bool:

@@ -194,3 +194,11 @@ def test_its_cover_stands_on_the_title_page_of_each_file() -> None:
     for data, part in ((write_docx(paper), "word/document.xml"), (write_odt(paper), "content.xml")):
         held = zipfile.ZipFile(BytesIO(data)).read(part).decode()
         assert held.index("Una asamblea") < held.index("Fuente: Archivo") < held.index(paper.title)
+
+
+@pytest.mark.slow
+def test_a_brief_one_with_a_cover_has_no_page_of_contents() -> None:
+    cover, chapter = Photo(take_photo((900, 600)), "Una asamblea", "", ""), (Heading("Uno"), Paragraph("Dato. " * 300))
+    papers = (replace(REPORT, cover=cover, blocks=chapter * count) for count in (2, 8))
+
+    assert ["Contenido" in read_printed(typeset.pdf(one)) for one in papers] == [False, True]

@@ -110,7 +110,7 @@
   if said != () { align(right, par(leading: 0.45em, text(size: 8pt, fill: faint, said.join(" · ")))) }
 }
 
-// A title page: it has the contents too, if they are few.
+// A title page: it has the contents too, if they are few and no photograph takes their place.
 #let title-page() = {
   let is-short = paper.contents.is_short
   page(header: text(size: 8.5pt, weight: "semibold", paper.notice), footer: none, {
@@ -147,11 +147,12 @@
   }))),
 ))
 
-// Two abreast and of one height, whatever their shapes; one that is left over stands alone.
+// Two abreast and of one height, whatever their shapes; one that is left over stands alone. A wide one is
+// kept low, since what does not fit leaves its height blank on the page before.
 #let photos(all) = for pair in all.chunks(2) {
   block(above: 1.4em, below: 1.4em, breakable: false, width: 100%, layout(size => {
     let room = if pair.len() == 2 { size.width - 12pt } else { calc.min(size.width, 13cm) }
-    let height = calc.min(8.5cm, room / pair.map(one => one.ratio).sum())
+    let height = calc.min(if pair.len() == 1 and pair.first().ratio > 1 { 6.2cm } else { 8.5cm }, room / pair.map(one => one.ratio).sum())
     let least = calc.min(4cm, room / 2)
     let widths = pair.map(one => calc.max(least, height * one.ratio))
     let widths = widths.map(one => one * calc.min(1, room / widths.sum()))
