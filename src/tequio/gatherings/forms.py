@@ -10,6 +10,7 @@ from django import forms
 from django.forms import BaseFormSet, formset_factory
 from django.http import QueryDict
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.gatherings.models import Gathering, Lesson
 from tequio.gatherings.queries import Host, describe_move
@@ -174,7 +175,9 @@ class AttendanceForm(forms.Form):
     women = NumberField(label=_("Women"), required=False, min_value=0, max_value=MOST_PEOPLE, is_whole=True)
     men = NumberField(label=_("Men"), required=False, min_value=0, max_value=MOST_PEOPLE, is_whole=True)
     other = NumberField(label=_("Another identity"), required=False, min_value=0, max_value=MOST_PEOPLE, is_whole=True)
-    unsaid = NumberField(label=_("Not said"), required=False, min_value=0, max_value=MOST_PEOPLE, is_whole=True)
+    unsaid = NumberField(
+        label=pgettext_lazy("sex", "Not broken down"), required=False, min_value=0, max_value=MOST_PEOPLE, is_whole=True
+    )
 
     @property
     def sector_label(self) -> Any:

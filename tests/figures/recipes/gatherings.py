@@ -7,7 +7,7 @@ from collections import Counter
 from tests.figures.ranges import tell_heard
 from tests.figures.site import Near, figures_of
 
-SEXES = {"women": "Mujeres", "men": "Hombres", "other": "Otra identidad", "unsaid": "No lo dijo"}
+SEXES = {"women": "Mujeres", "men": "Hombres", "other": "Otra identidad", "unsaid": "Sin desglose"}
 LESSONS = {"achievement": "Logros", "challenge": "Desafíos", "learning": "Aprendizajes"}
 LESSONS |= {"recommendation": "Recomendaciones"}
 

@@ -2,14 +2,16 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Mapping
 
 from django.utils.translation import gettext as _
+from django.utils.translation import pgettext
 
 from tequio.gatherings.models import Gathering, Lesson
 from tequio.gatherings.queries import group_by_kind, headcount
 from tequio.gatherings.vocab import COUNTS
-from tequio.paper.writing import Block, Heading, Items, Paragraph, table
+from tequio.kit.figures import write_amount
+from tequio.paper.writing import Block, Heading, Items, Paragraph, Table, table
 from tequio.web.templatetags.tequio import day, period
 
 
@@ -34,10 +36,22 @@ def lay_who(gathering: Gathering) -> Iterator[Block]:
     if parties := gathering.minute.get("parties"):
         yield Items(tuple(parties))
     count = headcount(gathering)
-    rows = [(row.get_sector_display(), *(getattr(row, name) for name in COUNTS), row.total) for row in count.rows]
-    rows.append((_("In all"), *count.totals.values(), count.total))
-    columns = (_("Sector"), _("Women"), _("Men"), _("Another identity"), _("Not said"), _("In all"))
-    yield table(columns, [[str(cell) for cell in row] for row in rows], (2, 1, 1, 1, 1, 1))
+    rows = [(row.get_sector_display(), {name: getattr(row, name) for name in COUNTS}) for row in count.rows]
+    yield lay_attendance([*rows, (_("In all"), count.totals)])
+
+
+def lay_attendance(rows: Iterable[tuple[str, Mapping[str, int]]]) -> Table:
+    """Count people by sex, each row with its label. Beside those who are not broken down, a zero is not known."""
+    cells = [
+        (
+            label,
+            *(write_amount(counts[name] or (None if counts["unsaid"] else 0)) for name in COUNTS),
+            write_amount(sum(counts.values())),
+        )
+        for label, counts in rows
+    ]
+    sexes = (_("Women"), _("Men"), _("Another identity"), pgettext("sex", "Not broken down"))
+    return table((_("Sector"), *sexes, _("In all")), cells, (2, 1, 1, 1, 1, 1))
 
 
 def lay_what(gathering: Gathering) -> Iterator[Block]:

@@ -18,8 +18,10 @@ def read_cells(**counts: int) -> list[str]:
 
 
 def test_where_no_sex_was_noted_there_are_not_zero_women() -> None:
-    assert read_cells(women=0, men=0, other=0, unsaid=8) == ["sin dato"] * 3 + ["8", "8"]
-    assert read_cells(women=0, men=3, other=0, unsaid=5) == ["0", "3", "0", "5", "8"]
+    *cells, note = read_cells(women=0, men=0, other=0, unsaid=8)
+    assert (cells, "o se omite" in note) == (["sin dato"] * 3 + ["8", "8"], True)
+    assert read_cells(women=0, men=3, other=0, unsaid=5)[:-1] == ["sin dato", "3", "sin dato", "5", "8"]
+    assert read_cells(women=0, men=3, other=0, unsaid=0) == ["0", "3", "0", "0", "3"]
 
 
 def test_a_report_that_counts_nobody_does_not_say_that_nobody_came() -> None:
