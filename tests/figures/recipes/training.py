@@ -36,7 +36,9 @@ def tell_workshop(page, data):
         yield f"{row['institutions']} Instituciones participantes"
         yield from (Near(one["title"], f"{one['minutes']} min") for one in programme)
         sectors = Counter(one["sector"] for one in programme if one["sector"])
-        yield from (Near("Intervenciones por sector", f", {count}") for count in sectors.values())
+        yield from (
+            Near("El programa incluye", f"{count} {word}") for count in sectors.values() for word in ("interven", "de")
+        )
         yield Label(r"Ciclo y etapa: .*: \d+\.")
 
 

@@ -9,10 +9,11 @@ from typing import Any
 
 from django.db.models import QuerySet
 from django.utils.translation import gettext as _
-from django.utils.translation import ngettext
+from django.utils.translation import gettext_lazy, ngettext
 
 from tequio.gatherings.models import Gathering
 from tequio.gatherings.queries import find_named
+from tequio.kit.text import list_words
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.vocab import Sector
 from tequio.plans.models import Commitment
@@ -22,6 +23,18 @@ from tequio.training.queries import workshop_of
 from tequio.training.vocab import COLUMNS, SEGMENT
 
 DAY = 24 * 60
+_SPEAKERS = {
+    Sector.GOVERNMENT: gettext_lazy("from government"),
+    Sector.AUTONOMOUS: gettext_lazy("from autonomous bodies"),
+    Sector.OVERSIGHT: gettext_lazy("from the oversight body for transparency"),
+    Sector.CIVIL_SOCIETY: gettext_lazy("from civil society"),
+    Sector.ACADEMIA: gettext_lazy("from academia"),
+    Sector.PRIVATE: gettext_lazy("from the private sector"),
+    Sector.CITIZENS: gettext_lazy("from citizens"),
+    Sector.STUDENTS: gettext_lazy("from students"),
+    Sector.INTERNATIONAL: gettext_lazy("from international bodies"),
+    Sector.MEDIA: gettext_lazy("from the media"),
+}
 
 
 @dataclass(frozen=True)
@@ -72,9 +85,12 @@ def read_programme(workshop: Workshop) -> list[Line]:
 def say_speakers(lines: list[Line]) -> str:
     """Say how many parts each sector speaks in."""
     counts = Counter(one.segment.sector for one in lines)
-    called = {one.segment.sector: one.segment.get_sector_display() for one in lines}
-    said = "; ".join(f"{called[code]}, {counts[code]}" for code in Sector.values if counts[code])
-    return _("Interventions by sector: %(counts)s.") % {"counts": said} if said else ""
+    if not (spoken := [(counts[code], whose) for code, whose in _SPEAKERS.items() if counts[code]]):
+        return ""
+    (first, whose), *others = spoken
+    opening = ngettext("%(n)s intervention %(whose)s", "%(n)s interventions %(whose)s", first)
+    said = [opening % {"n": first, "whose": whose}, *(f"{n} {whose}" for n, whose in others)]
+    return _("The programme has %(interventions)s.") % {"interventions": list_words(said, _("and"))}
 
 
 def describe_workshop(workshop: Workshop) -> list[tuple[str, str]]:

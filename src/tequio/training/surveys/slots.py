@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Iterator
 from datetime import datetime
 
 from django.conf import settings
@@ -14,7 +15,9 @@ from tequio.kit.actor import Actor
 from tequio.kit.figures import write_amount
 from tequio.paper.writing import Block, Heading, Paragraph, Table
 from tequio.questionnaires.queries import owners, reserved
+from tequio.questionnaires.results.queries import Table as Counts
 from tequio.questionnaires.results.queries import results_of
+from tequio.questionnaires.vocab import Kind
 from tequio.training.models import Workshop
 from tequio.training.queries import panels, report_sections, tools
 from tequio.training.surveys import queries, tasks
@@ -51,13 +54,35 @@ def report_survey(workshop: Workshop) -> list[Block]:
     rows = tuple(
         (table.row or table.text, "\n".join(told))
         for table in results.tables
-        if (told := [f"{one.label}: {write_amount(one.people)}" for one in table.cells if one.count])
+        if (told := list(_say_answers(table, results.counted)))
     )
-    note = _("%(n)s anonymous responses. Counts are ranges, and small ones left out: %(address)s")
+    note = _("%(n)s anonymous responses. So that nobody is recognised, counts are ranges and small ones left out.")
     batch = _("Answers are counted in batches: the results are of the first %(n)s.") % {"n": f"{results.counted:,}"}
     return [
         Heading(_("How was the workshop?")),
-        Paragraph(note % {"n": write_amount(results.crowd), "address": settings.BASE_URL + workshop.address("survey")}),
+        Paragraph(note % {"n": write_amount(results.crowd)}),
         *([Paragraph(batch)] if results.crowd and results.crowd.high != results.counted else []),
-        *([Table((_("Question"), _("Answers")), rows)] if rows else []),
+        *([Table((_("Question"), _("Answers")), rows, (2, 3))] if rows else []),
+        Paragraph("\n".join((_("Results of the survey"), settings.BASE_URL + workshop.address("survey"))), "note"),
     ]
+
+
+def _say_answers(table: Counts, counted: int) -> Iterator[str]:
+    """A sentence for each answer that is not withheld, a scale's from its top; the first says among how many."""
+    is_scale = table.kind == Kind.SCALE
+    cells = table.cells[::-1] if is_scale else table.cells
+    for place, (cell, people) in enumerate((one, one.people) for one in cells if one.count and one.people):
+        who = write_amount(people)
+        if people.low < counted <= people.high:
+            who = _("At least %(least)s") % {"least": f"{people.low:,}"}
+        elif people.low != people.high:
+            who = _("Between %(least)s and %(most)s") % {"least": f"{people.low:,}", "most": f"{people.high:,}"}
+        if not place:
+            who = _("%(some)s of %(all)s people") % {"some": who, "all": f"{counted:,}"}
+        if not is_scale:
+            said = _("%(who)s answered “%(answer)s”.")
+        elif cell is cells[0]:
+            said = _("%(who)s gave the highest mark.")
+        else:
+            said = _("%(who)s gave %(mark)s out of %(top)s.")
+        yield said % {"who": who, "answer": cell.label, "mark": cell.code, "top": cells[0].code}

@@ -85,7 +85,8 @@ def test_it_closes_by_itself_hides_the_few_and_can_open_again(world: Any, at: da
         shown = reader.get(world.survey.get_absolute_url())
         assert [one.count for one in shown.context["results"].tables[0].cells] == [None, None, None, None, 10]
         assert "Más café" not in shown.text
-    assert "11 respuestas anónimas" in str(slots.report_survey(world.classroom))
+    said = ("11 respuestas anónimas", "Al menos 6 de 11 personas dieron la calificación más alta.")
+    assert [one for one in said if one not in str(slots.report_survey(world.classroom))] == []
     again: dict[str, Any] = {"workshop": world.classroom, "actor": world.coordination, "at": later}
     with pytest.raises(Refused):
         actions.offer_survey(closes_on=at.date(), **again)

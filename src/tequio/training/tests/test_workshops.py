@@ -85,7 +85,7 @@ def test_keeps_the_programme_in_order_and_in_the_record(world: Any, at: datetime
     assert [one["title"] for one in json.loads(text)["workshop"]["programme"]] == ["Intervención", "Ejercicio"]
     assert sha256(text).hexdigest() in str(record.feed().filter(subject=made.urn).latest("pk").stated)
     shown = client.get(made.get_absolute_url()).text
-    for words in ("10:25", "Gobierno, 1", "Otro orden", world.institutions.culture.name_url):
+    for words in ("10:25", "incluye 1 intervención del gobierno", "Otro orden", world.institutions.culture.name_url):
         assert words in shown
 
 

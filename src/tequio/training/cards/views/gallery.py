@@ -10,6 +10,7 @@ from django.shortcuts import get_object_or_404, redirect
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from tequio.gatherings.policies import can_report_gathering
 from tequio.kit.clock import now
 from tequio.kit.policy import require
 from tequio.people.queries import Request
@@ -29,6 +30,7 @@ def show_gallery(request: Request, public_id: str) -> HttpResponse:
     """Show what the teams built."""
     workshop = find_workshop(request, public_id)
     may_manage = can_manage_workshop(request.actor, workshop)
+    may_report = may_manage and can_report_gathering(request.actor, workshop.gathering, now())
     return page(
         request,
         "training/cards/gallery.html",
@@ -36,6 +38,7 @@ def show_gallery(request: Request, public_id: str) -> HttpResponse:
         pictures=queries.pictures_of(workshop, with_private=bool(may_manage)),
         may_manage=may_manage,
         may_add=can_follow_up_workshop(request.actor, workshop, now()),
+        report_url=workshop.gathering.address("report") if may_report else "",
     )
 
 
