@@ -15,6 +15,7 @@ from django.utils.translation import gettext as _
 
 from tequio.files import queries as files
 from tequio.files.models import File
+from tequio.files.vocab import Licence
 from tequio.paper import opendocument, typeset, word
 from tequio.paper.passages import Returned, read_passages
 from tequio.paper.writing import Block, Figures, Heading, Items, Paper, Paragraph, Passage, Photo, Picture, Table
@@ -72,6 +73,9 @@ def find_outside(draft: Draft, returned: Returned) -> list[str]:
 
 def _list_addressed(document: Document) -> Iterator[str]:
     """Yield its texts that hold an address, and their lines: the files of 0.2.0 printed them as they are."""
+    with translation.override(document["language"]):
+        licence = f"{Licence(document['licence']).label} {name_licence(document)[1]}"
+    yield licence
     for block in (one for part in document["parts"] for one in part["blocks"]):
         cells = (cell for row in block.get("rows", ()) for cell in row)
         for text in (block.get("text", ""), *block.get("lines", ()), *cells):
@@ -81,11 +85,15 @@ def _list_addressed(document: Document) -> Iterator[str]:
 def lay_paper(report: Report, document: Document) -> Paper:
     """Return a document as a paper, in the active language."""
     photos, (licence, terms) = find_photos(document), name_licence(document)
-    stamp = f"{say_version(document)} {say_stamp(document)}"
     pictures = files.read_pictures(find_own_pictures(document))
     blocks = [block for part in document["parts"] for block in _lay_part(part, photos, pictures)]
-    closing = (document["credit"], f"{licence} {terms}".strip(), f"{stamp} {document.get('reason', '')}".strip())
+    version = f"{say_version(document)} {document.get('reason', '')}"
+    closing = [Paragraph(one.strip()) for one in (document["credit"], f"{licence} {terms}", version)]
+    stamp = Paragraph("\n".join((_("To verify this document"), say_stamp(document))), "note")
+    convener = report.workshop.gathering.answerer if report.workshop else None
     cover = _lay_photo(document["cover"], photos) if "cover" in document else None
+    if isinstance(cover, Paragraph):  # says that it is gone
+        blocks.insert(0, cover)
     chapters = sum(part["level"] == 1 for part in document["parts"])
     issued_on = date.fromisoformat(document["issued_on"]) if "version" in document else None
     return Paper(
@@ -94,11 +102,11 @@ def lay_paper(report: Report, document: Document) -> Paper:
         language=translation.to_locale(document["language"]).replace("_", "-"),
         dated=document["data_on"],
         header=Truncator(document["title"]).chars(_LONGEST_HEADER),
-        letterhead=make_letterhead(report.jurisdiction, institution=report.author, day=issued_on),
+        letterhead=make_letterhead(report.jurisdiction, institution=convener or report.author, day=issued_on),
         cover=cover if isinstance(cover, Photo) else None,
         footer=say_version(document),
         subject=document["subtitle"],
-        blocks=(*blocks, Heading(_("Credit and licence")), *map(Paragraph, closing)),
+        blocks=(*blocks, Heading(_("Credit and licence")), *closing, stamp),
         address=settings.BASE_URL + report.get_absolute_url() if "version" in document else "",
         has_contents=isinstance(cover, Photo) or chapters >= _LEAST_FOR_CONTENTS,
         mark=f"{report.public_id} {document['revision']} {mark_stamp(document)}",

@@ -116,6 +116,7 @@ def read_issued(page, data):
     text = data.json(f"/{page.place}/informes/{page.id}/version/{page.arguments.get('number', row['version'])}.json")
     yield f"tenía {text['record_size']:,} anotaci"
     yield Label(r"/talleres/\S+")  # an address
+    yield Label(r"CC BY\S* \d\.\d")
     for block in (one for part in text["parts"] for one in part["blocks"]):
         lines = "\n".join((block.get("text", ""), *block.get("lines", ()))).split("\n")
         yield from (one for one in lines if re.search(r"\d", one) and re.search(r"[^\W\d]", one))

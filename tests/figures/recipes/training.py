@@ -40,6 +40,7 @@ def tell_workshop(page, data):
             Near("El programa incluye", f"{count} {word}") for count in sectors.values() for word in ("interven", "de")
         )
         yield Label(r"Ciclo y etapa: .*: \d+\.")
+        yield Label(r"CC BY\S* \d\.\d")
 
 
 @figures_of("training:survey")

@@ -100,6 +100,8 @@ def arrange_blocks(chapters: Sequence[Chapter], layout: Layout) -> tuple[list[Ch
     titles = dict.fromkeys(one["title"] for one in sorted(proofs, key=lambda one: one["after"] is None))
     numbers = {title: number for number, title in enumerate(titles, start=1)}
     photos, first = place_photos(chapters, layout), choose_first_figures(offer_figures(chapters), layout)
+    if cover := choose_cover(photos, layout):  # it is printed there, and not again
+        photos[cover["file"]] = photos[cover["file"]]._replace(now="")
     arranged = []
     for one in chapters:
         lifted = [[figure.value, figure.label] for figure in first if figure.name.startswith(f"{one.key}:")]

@@ -18,6 +18,7 @@ from tequio.reports.models import Draft, Edition
 from tequio.reports.queries.arranging import ANNEX, arrange_blocks, choose_cover, place_photos, write_first_figures
 from tequio.reports.queries.passages import Chapter, list_chapters, read_words
 from tequio.reports.queries.shaping import shape_parts
+from tequio.reports.sections.saying import shorten_licence
 from tequio.web.templatetags.tequio import day, thousands
 
 Document = Mapping[str, Any]
@@ -95,16 +96,20 @@ def say_version(document: Document) -> str:
     return _("Version %(n)s, issued on %(day)s.") % {"n": document["version"], "day": day(document["issued_on"])}
 
 
-def say_stamp(document: Document) -> str:
+def say_data_day(document: Document) -> str:
     """Say how old its data are."""
+    return _("Data as of %(day)s.") % {"day": day(document["data_on"])}
+
+
+def say_stamp(document: Document) -> str:
+    """Say, for whoever verifies it, how long the record was on the day of its data."""
     told = {"day": day(document["data_on"]), "n": thousands(document["record_size"])}
     return _("Data as of %(day)s, when the public record held %(n)s entries.") % told
 
 
 def name_licence(document: Document) -> tuple[str, str]:
-    """Return the words of its licence, and its address if it has one."""
-    licence = Licence(document["licence"])
-    return str(licence.label), LICENCE_URL.get(licence, "")
+    """Return the name of its licence, and its address if it has one."""
+    return shorten_licence(document["licence"]), LICENCE_URL.get(Licence(document["licence"]), "")
 
 
 def find_photos(document: Document) -> dict[str, File]:

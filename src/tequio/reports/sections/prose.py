@@ -9,7 +9,7 @@ from typing import Any
 
 from django.utils.translation import gettext as _
 
-from tequio.kit.articles import add_articles
+from tequio.kit.articles import ARTICLES, add_articles
 from tequio.kit.days import keep_words, spell_day
 from tequio.kit.language import find_language
 from tequio.kit.month import Precision
@@ -18,6 +18,17 @@ from tequio.paper.writing import Paragraph
 
 _AIM = re.compile(r"Que|[A-Z][a-zñ]*(?:ar|er|ir)(?:se|les?)?")
 _NO_VERBS = "Bienestar Cualquier Escolar Familiar Hogar Lugar Mujer Poder Popular Primer Taller Tercer Titular"
+# What the names of places, plans and publications begin with.
+_FEMININE = """Agenda Aplicación Campaña Cancha Cartilla Casa Cuarta Estrategia Explanada Guía Plataforma Plaza Política
+    Primera Quinta Sala Sede Segunda Tercera"""
+_MASCULINE = """Auditorio Aula Ciclo Cuadernillo Cuarto Diplomado Edificio Foro Hotel Informe Manual Mercado Palacio
+    Parque Plan Portal Primer Programa Quinto Salón Segundo Séptimo Sexto Teatro Tercer"""
+_THINGS = ARTICLES | dict.fromkeys(_FEMININE.split(), "la") | dict.fromkeys(_MASCULINE.split(), "el")
+# First words of an audience that are nobody's name.
+_CROWDS = """Alumnado Ciudadanía Cualquier Directivos Docentes Enlaces Equipos Estudiantes Funcionariado Funcionarias
+    Funcionarios Habitantes Integrantes Jóvenes La Las Los Mandos Mujeres Organizaciones Periodistas Personal Personas
+    Público Quien Quienes Representantes Responsables Servidoras Servidores Sujetos Titulares Toda Todas Todo Todos
+    Vecinas Vecinos"""
 
 
 @keep_words
@@ -25,6 +36,25 @@ def write_sentence(message: str, **values: Any) -> str:
     """Fill a message. A day is spelled out, a number has its commas, and a list of names reads “a, b and c”."""
     names = [name for one in values.values() for name in (one if isinstance(one, list) else [one])]
     return add_articles(message % {key: _write_value(one) for key, one in values.items()}, *names)
+
+
+@keep_words
+def write_naming(message: str, key: str, name: object, **values: Any) -> str:
+    """Fill a message that names a plan or a publication: with its article, or in quotes where that is not known."""
+    is_known = find_language() == "es" and str(name).partition(" ")[0] in _THINGS
+    said = write_sentence(message, **values, **{key: name if is_known else quote_words(name)})
+    return add_articles(said, name, articles=_THINGS)
+
+
+@keep_words
+def say_venue(venue: str) -> str:
+    """Say where: «en el Salón de Cabildo»."""
+    return add_articles(_("at %(venue)s") % {"venue": venue}, venue, articles=_THINGS)
+
+
+def quote_words(text: object) -> str:
+    """Put some words in quotes."""
+    return _("“%(value)s”") % {"value": text}
 
 
 def _write_value(value: Any) -> Any:
@@ -87,12 +117,20 @@ def say_responsible(names: Iterable[object]) -> str:
     return write_sentence(_("The responsibility lies with %(who)s."), who=listed) if listed else ""
 
 
-def say_purpose(text: str) -> str:
+def say_purpose(text: str, *, is_past: bool = False) -> str:
     """Make a sentence of a purpose that was written as Spanish forms ask for it: «Revisar…», «Que conozcan…»."""
     first = text.partition(" ")[0]
     if find_language() != "es" or not _AIM.fullmatch(first) or first in _NO_VERBS.split():
         return text
-    return _("The purpose is %(what)s") % {"what": text[0].lower() + text[1:]}
+    said = _("The purpose was %(what)s") if is_past else _("The purpose is %(what)s")
+    return said % {"what": text[0].lower() + text[1:]}
+
+
+def say_audience(text: str) -> str:
+    """Say whom something was for. Words that may begin with a name keep their capital, after a colon."""
+    if find_language() == "es" and text.partition(" ")[0].rstrip(",") in _CROWDS.split():
+        return _("It was meant for %(audience)s") % {"audience": text[0].lower() + text[1:]}
+    return _("It was meant for this audience: %(audience)s") % {"audience": text}
 
 
 def _spell_date(value: date, precision: str) -> str:

@@ -13,6 +13,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from tequio.evidence.vocab import EvidenceKind
+from tequio.files.vocab import Licence
 from tequio.gatherings.models import Gathering
 from tequio.kit.figures import write_percent
 from tequio.kit.month import Precision, last_day
@@ -81,6 +82,11 @@ def join_lines(*lines: object) -> str:
 def name_commitment(commitment: Commitment) -> str:
     """Name a commitment with its number, if it has one."""
     return f"{commitment.number.rstrip('.')}. {commitment.title}" if commitment.number else commitment.title
+
+
+def shorten_licence(code: str) -> str:
+    """Name a licence without what its label explains to whoever chooses it."""
+    return str(Licence(code).label).partition(":")[0]
 
 
 def name_milestone(leaf: Milestone) -> str:

@@ -273,16 +273,18 @@ def test_tell_a_workshop_in_sentences_with_only_its_public_materials(world: Any,
         "el 15 de febrero de 2024",
         "saber qué son los datos abiertos.",
         f"del compromiso «{world.lab.title}»",
-        "etapa 1 de «Primer ciclo»",
+        "a la primera de las tres etapas del Primer ciclo (",
+        "El propósito fue saber",
+        "Estuvo dirigido a quienes publican datos.",
         "a cargo de la Dirección de Formación.",
-        "27 mujeres y 22 hombres.",
+        "Asistieron 27 mujeres y 22 hombres.",
         "estas 2 instituciones",
         "Repetirlo",
         "Láminas del taller",
     )
     assert [one for one in said if one not in repr(told)] == []
     assert read_figures(told).items() >= {"institutions": "2", "people": "49", "hours": "2", "lessons": "1"}.items()
-    assert "SECRET" not in repr(told)
+    assert [one for one in ("SECRET", "49 personas", "no es abierta", "del plan «") if one in repr(told)] == []
     assert [one.says for one in keep(Gap, told)] == ["Su galería no tiene imágenes."]
 
 

@@ -41,7 +41,7 @@ def test_its_outcome_its_phases_and_its_deliverables(world: SimpleNamespace) -> 
     assert "that it made little progress. Falta mucho." in printed(outcome)
     assert all(
         one in printed(tell("final_presentation", world.of_lab))
-        for one in (world.lab.text, world.lab.lede, "Cultura, Unidad de Datos (")
+        for one in (f"to: “{world.lab.text.removesuffix('.')}”.", "for 18 months", "Cultura, Unidad de Datos (")
     )
     for title, depth, first, last in (("Inicio", 0, 1, 2), ("Dentro", 1, 1, 1), ("Datos", 0, 6, 7)):
         world.lab.phases.create(title=title, depth=depth, start=date(2023, first, 1), end=date(2023, last, 1))

@@ -53,7 +53,8 @@ def test_is_the_text_that_the_record_cites_stamped_with_its_size(report: Report,
     size = record.feed().count() - 1
     assert (json.loads(text)["record_size"], json.loads(text)["data_on"]) == (size, "2023-06-12")
     stamp = f"Datos al 12 de junio de 2023, cuando el historial de cambios tenía {size} anotaciones."
-    assert stamp in client.get(report.get_absolute_url()).text
+    story, _summary, fold = client.get(report.get_absolute_url()).text.partition('class="explain verify"')
+    assert ("Datos al 12 de junio de 2023." in story, stamp in story, stamp in fold) == (True, False, True)
     assert stamp in worlds.read_pdf(client.get(version(report, 1, ".pdf")).content)
 
 

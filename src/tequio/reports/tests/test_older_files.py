@@ -18,6 +18,7 @@ from tequio.reports.tests import worlds
     [
         "Borrador: no se ha publicado. Datos al 12/06/2023, cuando el registro público tenía 1,204 hechos.",
         "Version 1, issued on 12/06/2023. Data of 12/06/2023, when the public record held 7 facts.",
+        "CC BY 4.0: uso libre, citando la autoría https://creativecommons.org/licenses/by/4.0/",
     ],
 )
 def test_nobody_is_said_to_have_typed_the_stamp(small: SimpleNamespace, at: datetime, line: str) -> None:

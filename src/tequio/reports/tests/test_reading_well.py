@@ -121,7 +121,7 @@ def test_every_kind_has_figures_first_a_cover_a_letterhead_and_named_links(world
 
     first = document["parts"][0]["blocks"][0]
     assert (first["kind"], len(first["values"])) == ("figures", 3)
-    assert set(list_photos(document)) == {"La firma", "La mesa"}
+    assert sorted([document["cover"]["alt"], *list_photos(document)]) == ["La firma", "La mesa"], "each once"
     assert paper.cover is not None
     assert paper.letterhead is not None
     assert paper.letterhead.authority == world.jurisdiction.name
@@ -172,7 +172,7 @@ def test_what_it_does_not_offer_is_refused_and_a_chapter_that_leaves_gives_its_p
     for layout in ({"cover": "0" * 10}, {"places": {world.first: "other"}}, {"figures": ["x"]}, {"figures": four}):
         with pytest.raises(Refused):
             actions.lay_out_report(report=report, layout=layout, **world.by)
-    actions.lay_out_report(report=report, layout={"places": {world.first: "future"}}, **world.by)
+    actions.lay_out_report(report=report, layout={"cover": "", "places": {world.first: "future"}}, **world.by)
     chapters = [one | {"is_hidden": one["key"] == "future"} for one in report.draft.outline]
 
     actions.arrange_chapters(report=report, chapters=chapters, **world.by)
@@ -184,9 +184,12 @@ def test_a_photograph_stands_in_the_phase_of_its_day_and_a_scanned_paper_in_none
     Evidence.objects.filter(pk=world.pieces[0].pk).update(kind="minutes")
     Evidence.objects.filter(pk=world.pieces[1].pk).update(dated_on=date(2023, 6, 1))
 
-    document = read(worlds.begin(world, at))
+    report = worlds.begin(world, at)
+    assert read(report)["cover"]["alt"] == "La mesa"
 
-    assert (document["cover"]["alt"], list_photos(document)) == ("La mesa", {"La mesa": "phases.phase-2"})
+    document = read(actions.lay_out_report(report=report, layout={"cover": ""}, **world.by))
+
+    assert list_photos(document) == {"La mesa": "phases.phase-2"}
     assert "La firma" in repr(document["parts"][-1])
 
 

@@ -180,7 +180,8 @@ def pictured(small: SimpleNamespace, at: datetime) -> Report:
 
 
 def count_photos(report: Report) -> int:
-    return sum(type(one).__name__ == "Photo" for one in exports.lay_paper(report, find_edition(report).document).blocks)
+    paper = exports.lay_paper(report, find_edition(report).document)
+    return sum(type(one).__name__ == "Photo" for one in (paper.cover, *paper.blocks))
 
 
 def test_shows_no_photograph_that_was_made_private(pictured: Report) -> None:

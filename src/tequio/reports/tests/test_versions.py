@@ -90,7 +90,7 @@ def test_shows_the_details_of_its_newest_version(small: SimpleNamespace, by: Any
     paper = exports.lay_paper(report, json.loads(text))
     kinds = " ".join(type(one).__name__ for one in paper.blocks[:10])
     assert kinds == "Heading Passage Heading Figures Paragraph Picture Heading Heading Items Table"
-    assert (paper.blocks[7].level, paper.blocks[-1].text.endswith("Errata.")) == (3, True)
+    assert (paper.blocks[7].level, paper.blocks[-2].text.endswith("Errata.")) == (3, True)
 
 
 def test_is_found_while_it_and_its_plan_are_public(small: SimpleNamespace, by: Any, at: datetime) -> None:

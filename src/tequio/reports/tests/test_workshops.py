@@ -20,6 +20,7 @@ from tequio.people.tests import worlds as people
 from tequio.people.tests.rows import alter
 from tequio.record.queries import feed
 from tequio.reports import actions as reports
+from tequio.reports.exports import lay_paper
 from tequio.reports.models import Report
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.sections.closing.workshop import find_proven_gatherings
@@ -167,6 +168,40 @@ def test_which_is_corrected_with_a_reason_and_keeps_its_tasks(world, at):
     with pytest.raises(Refused):
         publish(world, "Sobra", recommendations="Abrir")
     assert publish(world, "Nada", recommendations="Repetirlo\nAbrir").version == 2
+
+
+def test_whose_letterhead_is_of_who_convened_it_also_in_the_preview(world):
+    convener = world.institutions.culture
+    Gathering.objects.update(convener=convener)
+    send_form(world.staff, world.form, credit="El equipo", **{"unsorted-women": "9"})
+    preview = world.staff.get(locate_page(world.held, "workshop_preview")).getvalue()
+    report = publish(world)
+
+    assert lay_paper(report, find_edition(report).document).letterhead.authority == convener.name
+    assert convener.name in read_words(preview).partition("Presentación")[0]
+
+
+def test_whose_gallery_leads_back_to_its_form(world):
+    gallery = send_form(world.staff, world.form, step="gallery")
+
+    (back,) = html.fromstring(gallery.text).xpath("//a[contains(., 'Seguir con el reporte')]/@href")
+    assert world.staff.get(back).url == world.form
+    assert back not in Client().get(world.held.address("gallery")).text
+
+
+@pytest.mark.slow
+def test_which_does_not_say_that_people_kept_silent_when_the_door_hides_their_sex(world, at):
+    seating = door.offer(world, world.held.gathering, at)
+    for sex, people_in in (("women", 8), ("men", 7), ("", 1)):
+        door.walk_in(world, seating, at, people_in, sector="government", sex=sex)
+    form = world.staff.get(world.form).text
+    report = publish(world, course="En equipos.")
+
+    for shown in (form, Client().get(world.held.get_absolute_url()).text):
+        cells = {one.get("data-l"): one.text_content() for one in html.fromstring(shown).xpath("//td[@data-l]")}
+        assert (cells["Mujeres"], cells["Sin desglose"]) == ("sin dato", "16")
+        assert ("No lo dijo" in shown, "se omite para que nadie sea reconocido" in shown) == (False, True)
+    assert "sin desglose por sexo" in find_edition(report).text
 
 
 def test_whose_page_says_when_it_has_an_older_figure(world):

@@ -14,7 +14,7 @@ from tequio.record import queries as record
 from tequio.reports import policies
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Edition, Report
-from tequio.reports.queries.documents import find_cover, name_licence, say_stamp, say_version
+from tequio.reports.queries.documents import Document, find_cover, name_licence, say_data_day, say_stamp, say_version
 from tequio.reports.queries.reports import find_edition, offer_milestones
 from tequio.reports.queries.showing import show_parts
 from tequio.reports.queries.signed import read_signed
@@ -86,10 +86,14 @@ def _show_edition(request: Request, report: Report, number: int | None = None) -
         no_milestone=told["may_write"] and not offer_milestones(report, request.actor).exists() and NO_MILESTONE,
         parts=show_parts(document),
         cover=find_cover(document),
-        stamp=f"{say_version(document)} {say_stamp(document)}",
-        licence=name_licence(document),
+        **_describe_version(document),
         description=f"{say_version(document) if number else document['credit'] + '.'} {document['title']}",
     )
+
+
+def _describe_version(document: Document) -> dict[str, Any]:
+    stamp = f"{say_version(document)} {say_data_day(document)}"
+    return {"stamp": stamp, "record_stamp": say_stamp(document), "licence": name_licence(document)}
 
 
 def _hold_report(report: Report, number: int | None) -> dict[str, Any]:

@@ -19,7 +19,7 @@ from tequio.reports import actions, forms, tasks
 from tequio.reports.lists import REPORTS
 from tequio.reports.models import Draft
 from tequio.reports.queries import passages
-from tequio.reports.queries.documents import find_cover, is_news, mark_draft, say_stamp, write_document
+from tequio.reports.queries.documents import find_cover, is_news, mark_draft, say_data_day, write_document
 from tequio.reports.queries.reports import find_edition
 from tequio.reports.queries.shaping import shape_parts
 from tequio.reports.queries.showing import show_parts
@@ -56,7 +56,7 @@ def _review_draft(draft: Draft) -> dict[str, Any]:
         "document": document,
         "parts": parts,
         "cover": find_cover(document),
-        "stamp": say_stamp(document),
+        "stamp": say_data_day(document),
         "to_read": [part for part in parts if part["moved"]],
         "unwritten": sum(bool(part["prompt"]) and not part["words"] for part in parts),
         "gaps": [Link(*gap) for chapter in passages.list_chapters(draft) for gap in chapter.gaps],

@@ -6,6 +6,7 @@ from typing import Any
 
 from django import forms
 from django.utils.translation import gettext_lazy as _
+from django.utils.translation import pgettext_lazy
 
 from tequio.files.vocab import CREDIT_LENGTH, Licence
 from tequio.gatherings.vocab import COUNTED_SECTORS, COUNTS, MOST_PEOPLE, UNSORTED
@@ -19,7 +20,9 @@ from tequio.web.editor import RichTextarea
 from tequio.web.fields import NumberField, list_box
 from tequio.web.forms import RefusableForm, reason_field
 
-_SEXES = dict(zip(COUNTS, (_("Women"), _("Men"), _("Another identity"), _("Not said")), strict=True))
+_SEXES = dict(
+    zip(COUNTS, (_("Women"), _("Men"), _("Another identity"), pgettext_lazy("sex", "Not broken down")), strict=True)
+)
 
 
 def _ask_lines(label: Any, help_text: Any, rows: int) -> forms.CharField:

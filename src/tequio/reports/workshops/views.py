@@ -97,7 +97,9 @@ def download_preview(request: Request, public_id: str) -> HttpResponseBase:
     answers = queries.read_answers(_find_workshop(request, public_id))
     if not (document := answers.draft.preview.get("document")):
         return redirect(queries.locate_page(answers.workshop))
-    report = answers.report or Report(jurisdiction=request.jurisdiction, kind=KIND, title=document["title"])
+    report = answers.report or Report(
+        jurisdiction=request.jurisdiction, kind=KIND, workshop=answers.workshop, title=document["title"]
+    )
     return answer_document(request, report, document, "pdf", name=f"{report.slug}-borrador", is_open=False)
 
 

@@ -15,7 +15,7 @@ from django.utils.translation import gettext as _
 
 from tequio.gatherings.models import Gathering, Lesson
 from tequio.gatherings.queries import headcount
-from tequio.gatherings.queries.laying import lay_lessons
+from tequio.gatherings.queries.laying import lay_attendance, lay_lessons
 from tequio.gatherings.vocab import COUNTS, LessonKind, State
 from tequio.paper.writing import Heading, Items, Paragraph, table
 from tequio.plans.models import Commitment, Milestone
@@ -103,13 +103,8 @@ def tell_participants(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     if not sectors:
         return
     whole = sum(sectors.values(), Counter[str]())
-    rows = [
-        (label, *(str(counts[name]) for name in COUNTS), str(counts.total()))
-        for label, counts in (*sectors.items(), (_("In all"), whole))
-    ]
     yield Figure("attendances", _("Attendances in all"), str(whole.total()), rank=2)
-    columns = (_("Sector"), _("Women"), _("Men"), _("Another identity"), _("Not said"), _("In all"))
-    yield table(columns, rows, (2, 1, 1, 1, 1, 1))
+    yield lay_attendance([*sectors.items(), (_("In all"), whole)])
     yield from _lay_minutes(found, "parties", _("Who met"))
 
 

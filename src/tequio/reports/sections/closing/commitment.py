@@ -8,17 +8,25 @@ from dataclasses import replace
 from django.db.models import Q
 from django.urls import reverse
 from django.utils.translation import gettext as _
+from django.utils.translation import ngettext
 
 from tequio.paper.writing import Heading, Paragraph, table
 from tequio.plans.models import Commitment, Party, Share
 from tequio.reports.sections.closing.steps import prove_standing
 from tequio.reports.sections.closing.wording import noon_of, of_commitment, say_pair
-from tequio.reports.sections.prose import lay_prose, read_sentence, say_term, say_when, write_sentence
+from tequio.reports.sections.prose import (
+    lay_prose,
+    quote_words,
+    read_sentence,
+    say_term,
+    say_when,
+    write_naming,
+    write_sentence,
+)
 from tequio.reports.sections.saying import (
     cite_page,
     draw_loom,
     join_lines,
-    name_commitment,
     name_milestone,
     say_figures,
     uses_part,
@@ -29,6 +37,7 @@ from tequio.reports.sections.telling import Figure, Gap, Scope, Told
 from tequio.tracking import queries as tracking
 from tequio.tracking.evaluations.queries import published_evaluations
 from tequio.tracking.links.queries import links_of, links_url
+from tequio.tracking.vocab import Completion, Track
 
 
 @of_commitment
@@ -36,22 +45,33 @@ def tell_presentation(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     """Say what was promised, in which plan, for when, and by whom."""
     plan = commitment.plan
     yield from lay_prose(
-        write_sentence(
-            _("The commitment “%(title)s” is part of “%(plan)s”, in force %(when)s."),
-            title=name_commitment(commitment),
-            plan=plan.name,
+        write_naming(
+            _("The commitment “%(title)s” is part of %(plan)s, in force %(when)s."),
+            "plan",
+            plan.name,
+            title=commitment.title,
             when=say_when(plan.start, plan.end, plan.precision),
         ),
-        say_term(commitment.start, commitment.end, commitment.precision),
+        _say_length(commitment),
         plan.forum and write_sentence(_("The plan is followed up by %(who)s."), who=plan.forum),
     )
-    yield from lay_prose(commitment.lede, commitment.text or commitment.goal or commitment.summary)
+    promise = (commitment.text or commitment.goal or commitment.summary).strip().removesuffix(".")
+    said = _("This is what they committed to: %(words)s.") % {"words": quote_words(promise)}
+    yield from lay_prose(said if promise else commitment.lede)
     yield cite_page(commitment, commitment.title)
     if parties := tracking.promise_of(commitment).parties:
         rows = [(str(heading), join_lines(*dict.fromkeys(map(_name_party, own)))) for heading, own in parties]
         yield table((_("Its part"), _("Who")), rows, (2, 5))
     else:
         yield Gap(_("The commitment names no institution."), write_address(commitment.get_absolute_url()))
+
+
+def _say_length(commitment: Commitment) -> str:
+    days, months = (commitment.start, commitment.end, commitment.precision), commitment.months
+    if not months:
+        return say_term(*days)
+    said = ngettext("It was planned for one month, %(when)s.", "It was planned for %(n)s months, %(when)s.", months)
+    return said % {"n": months, "when": say_when(*days)}
 
 
 def _name_party(party: Party | Share) -> str:
@@ -64,7 +84,8 @@ def _name_party(party: Party | Share) -> str:
 def tell_outcome(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     """Say whether it was kept, what was reported and what verified, and what each side makes of it.
 
-    What it achieved opens the report, but milestones that are past their date come before that.
+    What it achieved opens the report, but milestones that are past their date come before that. Where the
+    government says that it is complete and nobody differs, its words go to the annex.
     """
     at = noon_of(scope)
     verdict = tracking.verdicts_of([commitment], at=at)[commitment.pk]
@@ -87,7 +108,9 @@ def tell_outcome(scope: Scope, commitment: Commitment) -> Iterator[Told]:
         yield Figure(key, label, str(count), is_shown=False, rank=9 if count else 0)
     for side in tracks.speaking_sides:
         reply = side.reply and say_pair(_("Reply"), side.reply.text)
-        yield from lay_prose(side.sentence, side.assessment and side.assessment.explanation, reply)
+        said = tuple(lay_prose(side.sentence, side.assessment and side.assessment.explanation, reply))
+        is_claim = (side.track, side.completion) == (Track.GOVERNMENT, Completion.COMPLETE)
+        yield from [prove_standing(*said)] if is_claim and not (reply or tracks.is_different) else said
     for one in published_evaluations().filter(commitment=commitment).select_related("commitment__plan__jurisdiction"):
         if uses_part(scope, "evaluations"):
             yield from (Heading(one.title), Paragraph(one.findings), cite_page(one, one.title))

@@ -17,7 +17,7 @@ from tequio.paper.writing import Heading, Items, Paragraph, Table, table
 from tequio.people.queries import Visitor
 from tequio.plans.models import Commitment
 from tequio.reports.sections.closing.wording import Episode, take_blocks
-from tequio.reports.sections.prose import join_sentences, lay_prose, say_purpose, say_when, write_sentence
+from tequio.reports.sections.prose import join_sentences, lay_prose, say_purpose, say_venue, say_when, write_sentence
 from tequio.reports.sections.saying import (
     cite_page,
     days_of,
@@ -46,13 +46,14 @@ def lay_gatherings(found: Sequence[Gathering]) -> Table:
     return table((_("Day"), _("Activity"), _("Place"), _("People")), rows, (1.8, 5, 3, 1.3))
 
 
-def lay_gathering(met: Gathering) -> Iterator[Told]:
+def lay_gathering(met: Gathering, *, says_count: bool = True) -> Iterator[Told]:
     """Say what a gathering was for, when and where and, once it is reported, how many came and what happened."""
     people = headcount(met).total if met.is_reported else 0
     if people:
         yield Figure(f"{met.public_id}-people", _("People who came"), str(people), is_shown=False)
     came = write_sentence(ngettext("One person came.", "%(n)s people came.", people), n=people)
-    yield from lay_prose(_say_occasion(met), people and came, say_purpose(met.purpose), met.is_reported and met.summary)
+    purpose = say_purpose(met.purpose, is_past=met.is_reported)
+    yield from lay_prose(_say_occasion(met), says_count and people and came, purpose, met.is_reported and met.summary)
     if not met.is_reported:
         return
     if moments := tuple(join_sentences(one.title, one.text) for one in met.moments.all()):
@@ -64,7 +65,7 @@ def lay_gathering(met: Gathering) -> Iterator[Told]:
 
 def _say_occasion(met: Gathering) -> str:
     presence = met.how_to_attend
-    where = write_sentence(_("at %(venue)s"), venue=met.venue) if met.venue else ""
+    where = say_venue(met.venue) if met.venue else ""
     region = met.region if met.region not in met.venue else ""
     said = (
         say_when(met.on, precision=met.precision) + (f" ({met.hours})" if met.hours else ""),

@@ -1,7 +1,8 @@
 """How a commitment was carried out, phase by phase.
 
 No milestone, workshop or diagnosis says to which phase it belongs: each is told in the one whose days are most like
-its own. A commitment without phases is told by its horizons or key actions, and then by what happened.
+its own. A milestone that runs through several is of none. A commitment without phases is told by its horizons or key
+actions, and then by what happened.
 """
 
 from __future__ import annotations
@@ -14,13 +15,14 @@ from django.urls import reverse
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
 
-from tequio.paper.writing import Heading, Paragraph, table
+from tequio.paper.writing import Heading, Items, Paragraph, table
 from tequio.plans.models import Commitment, Phase
 from tequio.reports.sections.closing import making, meeting, spreading, steps
 from tequio.reports.sections.closing.wording import Episode, noon_of, of_commitment, say_span
-from tequio.reports.sections.prose import lay_prose, say_when
+from tequio.reports.sections.prose import lay_prose
 from tequio.reports.sections.saying import (
     Span,
+    name_milestone,
     write_address,
 )
 from tequio.reports.sections.telling import Figure, Gap, Scope, Subchapter, Told
@@ -28,6 +30,7 @@ from tequio.tracking.crossings.queries.roadmap import PhaseNode, phase_span, pha
 from tequio.tracking.queries import LeafRow, by_heading, leaves_of
 
 PHASE = "phase-"  # and its number; a draft keeps the key that a phase first had (`queries/phases.py`)
+_SEVERAL = -1  # in place of the phase of a milestone that runs through several
 
 # Each yields the episodes of a commitment that one room knows. Those of one day are told in this order, and a later
 # one takes the place of another with its key: a presentation says more than its gathering.
@@ -48,15 +51,12 @@ _ROOMS = (
 
 @of_commitment
 def tell_route(scope: Scope, commitment: Commitment) -> Iterator[Told]:
-    """Say in which phases it was planned, and how long it took."""
+    """Say in which phases it was planned."""
     phases, months = phases_of(commitment), commitment.months or 0
     if phases:
         yield Figure("phases", _("Phases"), str(len(phases)), is_shown=False)
     if months:
         yield Figure("months", _("Months that it lasts"), str(months), is_shown=False, rank=1)
-    lasting = ngettext("The commitment lasts one month.", "The commitment lasts %(n)s months.", months)
-    cut = ngettext("Its roadmap has one phase.", "Its roadmap has %(n)s phases.", len(phases))
-    yield from lay_prose(months and lasting % {"n": months}, phases and cut % {"n": len(phases)})
     if not phases:
         edit = reverse("plans:edit_roadmap", args=[scope.place.slug, commitment.public_id])
         yield Gap(
@@ -65,7 +65,7 @@ def tell_route(scope: Scope, commitment: Commitment) -> Iterator[Told]:
         return
     rows = [(f"{one.number}. {one.phase}", _say_days(one.phase), one.phase.objective) for one in _flatten(phases)]
     yield table((_("Phase"), _("When"), _("Objective")), rows, (3, 3.2, 5))
-    yield Paragraph(_("Below, each milestone and activity stands in the phase that best fits its dates."), "note")
+    yield Paragraph(_("Each activity is told in the phase that best fits its dates."), "note")
 
 
 @of_commitment
@@ -77,17 +77,20 @@ def tell_phases(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     episodes: dict[int | None, list[Episode]] = defaultdict(list)
     for row in leaves_of(commitment, at=noon_of(scope)):
         last = row.ends_on
-        rows[choose_phase((row.milestone.begins_on or last, last), spans) if last else None].append(row)
+        rows[_place_milestone((row.milestone.begins_on or last, last), spans) if last else None].append(row)
     found = {one.key: one for find in _ROOMS for one in find(scope, commitment)}
     for episode in sorted(found.values(), key=lambda one: one.span[0]):
         episodes[choose_phase(episode.span, spans)].append(episode)
     yield from making.miss_diagnoses(scope, commitment)
     own = {place: {row.milestone.pk for row in some} for place, some in rows.items()}
     shots = _sort_shots(proof, spans, own)
+    yield from _list_milestones(_("This was planned across several phases:"), rows[_SEVERAL])
+    yield from _lay_work("several", rows[_SEVERAL], shots[_SEVERAL], _("Several phases"))
     for place, node in enumerate(phases):
         key = f"{PHASE}{node.number}"
         yield Subchapter(key, node.phase.title)
-        yield from _lay_phase(node, len(rows[place]))
+        yield from lay_prose(node.phase.roles)
+        yield from _list_milestones(_("This was planned for this phase:"), rows[place])
         yield from _lay_work(key, rows[place], shots[place], node.phase.title)
         for episode in episodes[place]:
             yield from (Heading(episode.heading), *episode.told)
@@ -108,12 +111,24 @@ def tell_phases(scope: Scope, commitment: Commitment) -> Iterator[Told]:
 def choose_phase(span: Span, phases: Sequence[Span | None]) -> int | None:
     """Return the place of the phase that shares the greatest part of its days with something; None if none does."""
     shares = {
-        place: ((min(span[1], one[1]) - max(span[0], one[0])).days + 1)
-        / ((max(*span, *one) - min(*span, *one)).days + 1)
+        place: _count_shared(span, one) / ((max(*span, *one) - min(*span, *one)).days + 1)
         for place, one in enumerate(phases)
         if one
     }
     return max((place for place in shares if shares[place] > 0), key=shares.__getitem__, default=None)
+
+
+def _place_milestone(span: Span, phases: Sequence[Span | None]) -> int | None:
+    """One that reaches into several phases is of the likeliest only if that has most of its days."""
+    place = choose_phase(span, phases)
+    if place is None or not (own := phases[place]):
+        return None
+    reached = sum(_count_shared(span, one) > 0 for one in phases if one)
+    return _SEVERAL if reached > 1 and 2 * _count_shared(span, own) <= _count_shared(span, span) else place
+
+
+def _count_shared(one: Span, other: Span) -> int:
+    return (min(one[1], other[1]) - max(one[0], other[0])).days + 1
 
 
 def _sort_shots(
@@ -129,16 +144,9 @@ def _sort_shots(
     return shots
 
 
-def _lay_phase(node: PhaseNode, milestones: int) -> Iterator[Told]:
-    """Its objective, and the phases inside it, are in the table of the route."""
-    phase = node.phase
-    when = say_when(phase.start, phase.end, phase.precision) if phase.start and phase.end else ""
-    planned = when and _("This phase was planned to take place %(when)s.") % {"when": when}
-    yield from lay_prose(planned, phase.roles, milestones and _count_milestones(milestones))
-
-
-def _count_milestones(count: int) -> str:
-    return ngettext("One milestone belongs to it.", "%(n)s milestones belong to it.", count) % {"n": count}
+def _list_milestones(opening: str, rows: Sequence[LeafRow]) -> Iterator[Told]:
+    if rows:
+        yield from (Paragraph(opening), Items(tuple(name_milestone(one.milestone) for one in rows)))
 
 
 def _lay_work(key: str, rows: Sequence[LeafRow], shots: Sequence[steps.Shown], phase: str = "") -> Iterator[Told]:

@@ -20,7 +20,7 @@ from tequio.people.models import Institution
 from tequio.plans.models import Commitment
 from tequio.reports.sections.closing.meeting import lay_gathering
 from tequio.reports.sections.closing.wording import Episode, say_pair, span_of
-from tequio.reports.sections.prose import lay_prose, say_purpose, say_when, write_sentence
+from tequio.reports.sections.prose import lay_prose, say_purpose, say_when, write_naming, write_sentence
 from tequio.reports.sections.saying import (
     cite_page,
     days_of,
@@ -83,9 +83,10 @@ def _lay_copies(campaign: Campaign, handouts: Sequence[Handout]) -> Iterator[Tol
 
 
 def _lay_strategy(campaign: Campaign, posts: Sequence[Bulletin]) -> Iterator[Told]:
+    spread = _("The strategy made %(title)s known.") if posts else _("The strategy was meant to make %(title)s known.")
     yield from lay_prose(
-        say_purpose(campaign.objective),
-        campaign.product and _("The strategy makes “%(title)s” known.") % {"title": campaign.product},
+        say_purpose(campaign.objective, is_past=True),
+        campaign.product and write_naming(spread, "title", campaign.product),
     )
     reach = (_("Whom it speaks to"), _("By which channels")), [(campaign.audiences, campaign.channels)]
     rows = [(day(one.released_on), one.title, one.get_channel_display()) for one in posts]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Callable, Collection, Iterable, Iterator
 from functools import wraps
+from typing import Any
 
 from django.utils.translation import gettext as _
 from django.utils.translation import ngettext
@@ -16,8 +17,8 @@ from tequio.people.queries import Visitor
 from tequio.reports.models import Report
 from tequio.reports.sections.closing.meeting import lay_gathering
 from tequio.reports.sections.closing.wording import take_blocks
-from tequio.reports.sections.prose import lay_prose, say_when, write_sentence
-from tequio.reports.sections.saying import cite_page, join_lines, uses_part, write_address
+from tequio.reports.sections.prose import lay_prose, quote_words, say_audience, say_when, write_naming, write_sentence
+from tequio.reports.sections.saying import cite_page, join_lines, shorten_licence, uses_part, write_address
 from tequio.reports.sections.telling import Figure, Gap, Proof, Scope, Section, Shot, Source, Told
 from tequio.training.cards.queries import cards_of, pictures_of
 from tequio.training.library.queries import public_materials
@@ -44,11 +45,13 @@ def of_workshop(tell: Callable[[Workshop], Iterable[Told]]) -> Section:
 def tell_frame(workshop: Workshop) -> Iterator[Told]:
     """Say when, where and what for, and of which commitment and cycle it is a part."""
     met = workshop.gathering
-    yield from lay_gathering(met)
-    served = _("It is part of the commitment “%(title)s”, of the plan “%(plan)s”, which runs %(when)s.")
+    yield from lay_gathering(met, says_count=False)
+    served = _("It is part of the commitment “%(title)s”, of %(plan)s, which runs %(when)s.")
     yield from lay_prose(
         *(
-            served % {"title": one.title, "plan": plan.name, "when": say_when(plan.start, plan.end, plan.precision)}
+            write_naming(
+                served, "plan", plan.name, title=one.title, when=say_when(plan.start, plan.end, plan.precision)
+            )
             for one in commitments_served(met).select_related("plan")
             for plan in [one.plan]
         ),
@@ -60,10 +63,17 @@ def tell_frame(workshop: Workshop) -> Iterator[Told]:
 def _say_stage(workshop: Workshop) -> str:
     if not (stage := workshop.public_stage):
         return ""
-    cycle = stage.cycle
-    stages = [_("“%(value)s”") % {"value": one} for one in cycle.stages.all()]
-    said = _("It belongs to stage %(n)s of “%(cycle)s” (%(year)s), which is made up of %(stages)s.")
-    return write_sentence(said, n=stage.order, cycle=cycle.title, year=str(cycle.year), stages=stages)
+    cycle, stages = stage.cycle, list(stage.cycle.stages.all())
+    ordinals = _("first second third fourth fifth sixth seventh eighth ninth tenth").split()
+    numbers = _("one two three four five six seven eight nine ten").split()
+    told: dict[str, Any] = {"year": str(cycle.year), "stages": list(map(quote_words, stages))}
+    if not 1 < len(stages) <= min(len(ordinals), len(numbers)):
+        said = _("It belonged to the stage %(stage)s of %(cycle)s (%(year)s).")
+        return write_naming(said, "cycle", cycle.title, stage=quote_words(stage), **told)
+    said = _("It belonged to the %(nth)s of the %(n)s stages of %(cycle)s (%(year)s): %(stages)s.")
+    return write_naming(
+        said, "cycle", cycle.title, nth=ordinals[stages.index(stage)], n=numbers[len(stages) - 1], **told
+    )
 
 
 @of_workshop
@@ -76,7 +86,7 @@ def tell_people(workshop: Workshop) -> Iterator[Told]:
     yield from (Figure(key, words, value) for key, (value, words) in reporting.name_figures(workshop).items())
     count, facilitator, university = headcount(met), workshop.facilitator, workshop.university
     yield from lay_prose(
-        _("It was meant for this audience: %(audience)s") % {"audience": workshop.audience},
+        say_audience(workshop.audience),
         facilitator and write_sentence(_("Its facilitation was in the hands of %(who)s."), who=facilitator),
         university and write_sentence(_("It was held together with %(who)s."), who=university),
         _say_sexes(count),
@@ -92,7 +102,7 @@ def _say_sexes(count: Headcount) -> str:
     """Only what the page of the workshop says too: the door's small groups were joined before that."""
     women, men, other, unsaid = (count.totals[name] for name in ("women", "men", "other", "unsaid"))
     if unsaid == count.total:
-        return write_sentence(ngettext("One person came.", "%(n)s people came.", unsaid), n=unsaid)
+        return _("Attendance is not broken down by sex.") if unsaid else ""
     groups = (
         (women, ngettext("%(n)s woman", "%(n)s women", women)),
         (men, ngettext("%(n)s man", "%(n)s men", men)),
@@ -100,7 +110,7 @@ def _say_sexes(count: Headcount) -> str:
         (unsaid, ngettext("%(n)s person whose sex is not told", "%(n)s people whose sex is not told", unsaid)),
     )
     told = [write_sentence(said, n=n) for n, said in groups if n]
-    return write_sentence(_("The group was made up of %(groups)s."), groups=told)
+    return write_sentence(ngettext("There was %(groups)s.", "There were %(groups)s.", count.total), groups=told)
 
 
 @of_workshop
@@ -160,7 +170,7 @@ def tell_gallery(workshop: Workshop) -> Iterator[Told]:
 def tell_materials(workshop: Workshop) -> Iterator[Told]:
     """Link its materials, and say whose they are and what others may do with them."""
     found = tuple(
-        join_lines(one.title, write_address(one.get_absolute_url()), f"{one.credit} · {one.get_licence_display()}")
+        join_lines(one.title, write_address(one.get_absolute_url()), f"{one.credit} · {shorten_licence(one.licence)}")
         for one in public_materials().filter(workshops=workshop)
     )
     if found:
