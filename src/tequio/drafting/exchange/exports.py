@@ -92,6 +92,7 @@ def _build_manuscript(edition: _Edition) -> Manuscript:
         write_label(edition.draft),
         tuple(map(_build_note, edition.comments)),
         edition.pictures,
+        make_letterhead(edition.draft.document.jurisdiction),
     )
 
 

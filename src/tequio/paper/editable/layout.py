@@ -7,6 +7,7 @@ from dataclasses import dataclass, field, replace
 from itertools import count
 
 from tequio.paper.editable import looks, marks
+from tequio.paper.notice import read_notice
 from tequio.paper.photos import measure_picture, scale_photo
 from tequio.paper.richtext import Run, join_words, link_runs, parse_line
 from tequio.paper.typeset import draw_qr, fit_arms, fits_title_page, is_tall, name_contents, paint_drawing
@@ -152,9 +153,8 @@ def _lay_opening(paper: Paper, width: float) -> Iterator[Laid]:
 def _lay_letterhead(head: Letterhead, address: str, width: float) -> Grid:
     """Set side by side who issues it, where and when, and the way to the page on the web."""
     left = [_name_line(head.authority, head.motto)]
-    if head.arms:
-        wide, high = fit_arms(head.arms)
-        left.insert(0, Line(looks.NORMAL, picture=Shown(head.arms, head.arms_alt, wide * CM, high * CM)))
+    if logo := lay_logo(head):
+        left.insert(0, Line(looks.NORMAL, picture=logo))
     beside = [_name_line(head.place_and_day, head.version)]
     if address:
         beside.append(Line(looks.NORMAL, picture=Shown(draw_qr(address, "png"), address, 1.9 * CM, 1.9 * CM)))
@@ -232,6 +232,20 @@ class _Body:
             return [Line(looks.NORMAL, block.alt)]
         shown = _fit_picture(paint_drawing(block.svg, _DRAWN), block.alt, self.width, self.highest)
         return [Line(looks.PICTURE, picture=shown)]
+
+
+def lay_logo(head: Letterhead | None, share: float = 1) -> Shown | None:
+    """Return the logo of a letterhead, at some share of its usual size."""
+    if not (head and head.arms):
+        return None
+    wide, high = fit_arms(head.arms)
+    return Shown(head.arms, head.arms_alt, wide * share * CM, high * share * CM)
+
+
+def lay_page_head(head: Letterhead | None) -> tuple[Shown | None, str]:
+    """Return the logo and the words above each page of a manuscript."""
+    logo, words = lay_logo(head, 0.6), " · ".join(filter(None, (head.authority if head else "", read_notice())))
+    return logo, f" {words}" if logo else words
 
 
 def lay_photo(photo: Photo, widest: float = 13 * CM, highest: float = 8.5 * CM) -> list[Line]:

@@ -90,6 +90,7 @@ class Flow:
     _letters: int = 0
     # How many numbered items went before; a paragraph that was deleted may or may not count.
     _steps: frozenset[int] = frozenset({0})
+    _pictures_lost: int = 0
     _has_words: bool = False
     is_rich: bool = False
     note: int = 0  # the one that is being read
@@ -160,6 +161,9 @@ class Flow:
         if self.depth and style != parts.ROW:
             self._add(Piece("words", "\n", track))
             return
+        if not style:  # our own words about the text, with their logo
+            self.losses["picture-not-read"] = self._pictures_lost
+        self._pictures_lost = self.losses["picture-not-read"]
         step = next((before + 1 for before in self._steps if number == f"{before + 1}. "), 0)
         if style == parts.TEXT and number == "• ":
             style, number = parts.ITEM, ""

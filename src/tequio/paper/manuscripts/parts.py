@@ -5,6 +5,8 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 
+from tequio.paper.writing import Letterhead
+
 # What a paragraph is. The cells of a row are joined by tabs, and the first of some rows is their header.
 HEADING, SUBHEADING, TEXT, ITEM, STEP, ROW, EXERCISE = (
     "heading",
@@ -58,7 +60,7 @@ class Note:
 class Manuscript:
     """A text to write. `legend` stands below its title; `label`, like an anchor, comes back with every copy.
 
-    `pictures` are the bytes of those that its parts name, by their reference.
+    `pictures` are the bytes of those that its parts name, by their reference. `letterhead` heads each page.
     """
 
     title: str
@@ -68,6 +70,7 @@ class Manuscript:
     label: str = ""
     notes: tuple[Note, ...] = ()
     pictures: Mapping[str, bytes] = field(default_factory=dict, repr=False)
+    letterhead: Letterhead | None = None
 
 
 @dataclass(frozen=True)

@@ -6,7 +6,7 @@ from collections.abc import Iterator, Mapping, Sequence
 from itertools import count
 
 from tequio.paper.editable import looks
-from tequio.paper.editable.layout import lay_photo
+from tequio.paper.editable.layout import lay_page_head, lay_photo
 from tequio.paper.editable.word_body import LETTERS, NOTE_RULES, Body
 from tequio.paper.manuscripts import parts
 from tequio.paper.manuscripts.parts import Manuscript
@@ -24,7 +24,6 @@ from tequio.paper.manuscripts.placing import (
     number_notes,
     write_zip,
 )
-from tequio.paper.notice import read_notice
 from tequio.paper.richtext import Run
 
 _FORMATS = "http://schemas.openxmlformats.org"
@@ -98,12 +97,16 @@ def write_word_copy(manuscript: Manuscript) -> bytes:
     notes, body = number_notes(manuscript), _Body()
     blocks = "".join(body.write_blocks(manuscript, notes))
     runs = body.runs
+    logo, above = lay_page_head(manuscript.letterhead)
+    head = (runs.write_picture(logo) if logo else "") + _write_run(above)
     media = {name: f"media/{name}.{shown.kind}" for name, shown in runs.pictures.items()}
+    images = [(name, f"{_RELATIONS}/image", path) for name, path in media.items()]
+    of_head = [images.pop()] if logo else []
     inside = {
         "styles": ("w:styles", _write_styles(manuscript.language)),
         "numbering": ("w:numbering", _write_numbering(body.last_list)),
         "settings": ("w:settings", _NOTE_SETTINGS * bool(runs.notes) + _SETTINGS),
-        "header": ("w:hdr", _write_paragraph("Leyenda", _write_run(read_notice()))),
+        "header": ("w:hdr", _write_paragraph("Leyenda", head)),
         "footer": ("w:ftr", _write_paragraph("Leyenda", _write_run(f"{manuscript.title} · ") + _PAGE_NUMBER)),
     }
     if runs.notes:
@@ -114,7 +117,7 @@ def write_word_copy(manuscript: Manuscript) -> bytes:
     related = [
         (name, _THREADS if name == "commentsExtended" else f"{_RELATIONS}/{name}", f"{name}.xml") for name in inside
     ]
-    related += [(name, f"{_RELATIONS}/image", path) for name, path in media.items()]
+    related += images
     outer = [
         ("text", f"{_RELATIONS}/officeDocument", "word/document.xml"),
         ("core", f"{_FORMATS}/package/2006/relationships/metadata/core-properties", "docProps/core.xml"),
@@ -126,6 +129,7 @@ def write_word_copy(manuscript: Manuscript) -> bytes:
             "word/document.xml": f"<w:document {_NAMES}><w:body>{blocks}{_PAGE}</w:body></w:document>",
             "word/_rels/document.xml.rels": _write_relations(related, runs.links),
             **({"word/_rels/footnotes.xml.rels": _write_relations([], runs.note_links)} if runs.note_links else {}),
+            **({"word/_rels/header.xml.rels": _write_relations(of_head)} if of_head else {}),
             **{f"word/{path}": runs.pictures[name].data for name, path in media.items()},
             **{f"word/{name}.xml": f"<{root} {_NAMES}>{held}</{root}>" for name, (root, held) in inside.items()},
             "docProps/core.xml": _write_properties(manuscript),
@@ -267,7 +271,7 @@ def _write_types(names: Sequence[str]) -> str:
     return (
         f'<Types xmlns="{_FORMATS}/package/2006/content-types">'
         '<Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>'
-        '<Default Extension="jpeg" ContentType="image/jpeg"/>'
+        '<Default Extension="jpeg" ContentType="image/jpeg"/><Default Extension="png" ContentType="image/png"/>'
         + "".join(f'<Override PartName="{name}" ContentType="{kind}"/>' for name, kind in types.items())
         + "</Types>"
     )

@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Iterator, Mapping, Sequence
 
 from tequio.paper.editable import looks
-from tequio.paper.editable.layout import lay_photo
+from tequio.paper.editable.layout import lay_page_head, lay_photo
 from tequio.paper.editable.open_runs import ALL_NAMES, OASIS, RUN_STYLES, Runs, spell_words
 from tequio.paper.editable.open_runs import NAMES as NAMES
 from tequio.paper.manuscripts import parts
@@ -23,7 +23,6 @@ from tequio.paper.manuscripts.placing import (
     number_notes,
     write_zip,
 )
-from tequio.paper.notice import read_notice
 from tequio.paper.richtext import Run
 
 MEDIA_TYPE = "application/vnd.oasis.opendocument.text"
@@ -94,7 +93,7 @@ def write_open_copy(manuscript: Manuscript) -> bytes:
     inside = {
         "content": f"<office:automatic-styles>{_TABLE_STYLES}{own}</office:automatic-styles>"
         f"<office:body><office:text>{blocks}</office:text></office:body>",
-        "styles": _write_styles(manuscript),
+        "styles": _write_styles(manuscript, runs),
         "meta": f"<office:meta>{told}</office:meta>",
     }
     return pack_text(inside, ALL_NAMES, runs.pictures)
@@ -195,7 +194,7 @@ def _write_annotation(edge: Edge) -> str:
     )
 
 
-def _write_styles(manuscript: Manuscript) -> str:
+def _write_styles(manuscript: Manuscript, runs: Runs) -> str:
     language, _, country = manuscript.language.partition("-")
     styles = [
         '<style:default-style style:family="paragraph"><style:text-properties fo:font-family="Calibri" '
@@ -211,12 +210,14 @@ def _write_styles(manuscript: Manuscript) -> str:
             f'style:family="paragraph" style:parent-style-name="Standard" style:next-style-name="{following}"{level}>'
             f"<style:paragraph-properties {paragraph}/><style:text-properties {letters}/></style:style>"
         )
+    logo, above = lay_page_head(manuscript.letterhead)
+    head = (runs.write_picture(logo) if logo else "") + spell_words(above)
     foot = f"{escape_words(manuscript.title)} · <text:page-number>1</text:page-number>"
     return (
         f"<office:styles>{''.join(styles)}{LIST_STYLES}{RUN_STYLES}</office:styles>"
         f"<office:automatic-styles>{_PAGE}</office:automatic-styles>"
         '<office:master-styles><style:master-page style:name="Standard" style:page-layout-name="Carta">'
-        f"<style:header>{_write_line(_LEGEND, spell_words(read_notice()))}</style:header>"
+        f"<style:header>{_write_line(_LEGEND, head)}</style:header>"
         f'<style:footer><text:p text:style-name="{_LEGEND}">{foot}</text:p></style:footer>'
         "</style:master-page></office:master-styles>"
     )

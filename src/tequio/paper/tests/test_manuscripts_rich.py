@@ -29,7 +29,7 @@ from tequio.paper.richtext import Run, write_runs
 from tequio.paper.tests.copies import WHEN, run, tracked
 from tequio.paper.tests.shaped import LAW, PLAN, SHAPED, bold, call, draw, field, make_odt, make_word, styled
 from tequio.paper.word import write_docx
-from tequio.paper.writing import Heading, Paper, Paragraph, Passage
+from tequio.paper.writing import Heading, Letterhead, Paper, Paragraph, Passage
 from tests.chance import dice, tries
 
 NAME = name_picture(PLAN)
@@ -232,3 +232,17 @@ def test_a_shaped_file_with_attributes_mixed_up_is_read_or_refused(write: Callab
             count += bool(read(write_zip(files | {name: b'"'.join(pieces)})).after)
 
     assert count > 40
+
+
+@both
+def test_a_letterhead_heads_each_page_and_is_nothing_that_comes_back(write: Callable[[Manuscript], bytes]) -> None:
+    Image.new("RGB", (40, 20), "teal").save(logo := BytesIO(), "PNG")
+    bare = Manuscript("Reglas", "es-MX", (Part("text", "Uno.", "a1"),))
+    made = write(replace(bare, letterhead=Letterhead("Villa Ejemplo", "", arms=logo.getvalue(), arms_alt="Escudo")))
+
+    with ZipFile(BytesIO(made)) as package:
+        head = package.read("word/header.xml" if write is write_word_copy else "styles.xml").decode()
+        assert [package.read(one) for one in package.namelist() if one.endswith(".png")] == [logo.getvalue()]
+    assert "Villa Ejemplo" in head
+    assert "Escudo" in head
+    assert read_copy(made, is_rich=True) == read_copy(write(bare), is_rich=True)
