@@ -11,7 +11,7 @@ from django.test import Client
 from lxml import html
 
 from tequio.config import demo
-from tequio.config.dating import find_working_day, list_holidays
+from tequio.config.dating import fill_dates, find_working_day, list_holidays
 from tequio.contributions.models import Contribution
 from tequio.forum.acts.models import Act
 from tequio.forum.sessions.models import Session
@@ -198,3 +198,9 @@ def test_a_counted_day_is_a_working_day_on_its_side_of_today() -> None:
     ]
     assert find_working_day(date(2027, 1, 29), 1) == date(2027, 2, 2)
     assert find_working_day(date(2027, 2, 2), -1) == date(2027, 1, 29)
+
+
+def test_a_sentence_names_its_day_in_words() -> None:
+    told = fill_dates({"story": [["{-1}", "Hasta el {+4:words}."]]}, date(2025, 3, 4))
+
+    assert told["story"] == [["2025-03-03", "Hasta el 10 de marzo de 2025."]]

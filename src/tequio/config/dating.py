@@ -8,7 +8,11 @@ from collections.abc import Mapping
 from datetime import date, timedelta
 from typing import Any
 
-_COUNTED = re.compile(r"\{([+-]\d+)(:year)?\}")
+from django.utils import translation
+
+from tequio.kit.days import spell_day
+
+_COUNTED = re.compile(r"\{([+-]\d+)(:year|:words)?\}")
 
 
 def list_holidays(today: date) -> list[date]:
@@ -28,13 +32,16 @@ def find_working_day(today: date, days: int) -> date:
 
 
 def fill_dates(story: Mapping[str, Any], today: date) -> dict[str, Any]:
-    """Write each "{-12}" or "{+9}" of a story as an ISO date, and each "{-12:year}" as its year.
+    """Write each "{-12}" or "{+9}" of a story as an ISO date, "{-12:year}" as its year, "{-12:words}" in Spanish.
 
     Lines that come to fall on one working day keep the order of their numbers.
     """
 
     def write_day(found: re.Match[str]) -> str:
         day = find_working_day(today, int(found[1]))
+        if found[2] == ":words":
+            with translation.override("es-mx"):
+                return spell_day(day)
         return str(day.year if found[2] else day)
 
     lines = sorted(story["story"], key=lambda line: int(found[1]) if (found := _COUNTED.match(line[0])) else 0)
