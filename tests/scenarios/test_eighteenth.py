@@ -56,6 +56,9 @@ def test_the_act_says_what_the_scenario_asks(act: Act) -> None:
     assert "De los anexos 2, 3, 4 y 5 solo se asienta la dirección" in said
     # The institute counts once with its substitute; the Congress only after hers is accredited.
     assert [one["totals"]["yes"] for one in told["votes"]] == [7, 7, 7, 7, 7, 8]
+    assert said.count("contó para el quórum") == said.count("Legislativo. A partir de ese momento contó") == 1
+    assert "Fracción V: se retoma.\nSometido a votación, el asunto «Acreditación de la suplencia del Poder" in said
+    assert "No se asentaron intervenciones" not in said
     (intervention,) = told["interventions"]
     assert "niñas, niños y adolescentes" in intervention["text"]
     assert ":commitment:" in intervention["about"]

@@ -98,7 +98,8 @@ class Retelling:
         taken = {one.number: one for one in self.session.agreements.all()}
         for number, cited in self.told["cites"]:
             floor.correct_agreement(agreement=taken[number], cites=[taken[cited]], **self.noting)
-        actions.write_act(words={"legal_basis": self.told["legal_basis"]}, **self.by)
+        words = {self.items[point].public_id: text for point, text in self.told.get("narrative", {}).items()}
+        actions.write_act(words=words | {"legal_basis": self.told["legal_basis"]}, **self.by)
         signers = [one.key for one in sheet.choose_signers(queries.find_act(self.session), read_floor(self.session))]
         actions.adjust_sheet(signers=signers, officers={"secretary": self.told["secretary"]}, **self.by)
         floor.take_item(item=self.session.items.get(kind="act"), **self.noting)

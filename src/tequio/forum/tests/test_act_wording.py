@@ -63,18 +63,19 @@ def test_it_names_who_presided_and_the_secretary_who_signs_it(board: Any) -> Non
 
     Body.objects.update(secretary=board.world.liaison.office, name="Nosotras Abiertas")
     told = read_draft(session)
-    assert "secretaría la persona Representante 2 de la Secretaría de Cultura." in read_words(told)
+    assert "a cargo de la persona Representante 2 de la Secretaría de Cultura." in read_words(told)
     assert "integrantes del órgano «Nosotras Abiertas» para" in read_words(told)
     assert len(told["signatories"]) == 7
 
     other = {"president": "(nobody)", "secretary": "(other)", "name": "Persona Uno", "title": "Secretaria técnica"}
     actions.adjust_sheet(signers=signers, officers=other, **by)
     told = read_draft(session)
-    assert "nadie presidió la sesión. Tuvo a su cargo la secretaría Persona Uno, Secretaria técnica." in read_words(
-        told
-    )
+    assert "la sesión. La secretaría estuvo a cargo de Persona Uno, Secretaria técnica." in read_words(told)
+    assert "nadie presidió la sesión." in read_words(told)
     assert told["signatories"][7:] == [told["secretary"]]
     assert told["presided"] == []
+    actions.adjust_sheet(signers=signers, officers=other | {"name": "", "title": "Secretario técnico"}, **by)
+    assert "La secretaría estuvo a cargo del Secretario técnico." in read_words(read_draft(session))
     for wrong in ({"president": "nadie"}, {"secretary": signers[0], "name": "Otra"}):
         with pytest.raises(Refused):
             actions.adjust_sheet(signers=signers, officers=wrong, **by)
@@ -183,6 +184,7 @@ def test_a_nomination_comes_first_and_its_approval_accredits(board: Any) -> None
     assert item.text.startswith("Designación de la Directora de Archivo como suplente de la Secretaría de Cultura,")
     told = read_draft(session)
     assert "acreditada a la Directora de Archivo como suplente de la Secretaría de Cultura." in read_words(told)
+    assert "de Cultura. A partir de ese momento contó para el quórum." in read_words(told)
     assert [one["kind"] for one in told["annexes"]] == ["letter"]
 
 

@@ -94,7 +94,7 @@ def test_it_tells_all_that_happened_in_the_language_of_the_place(world: Any, boa
 
     said = read_words(document)
     expected = [
-        "presencia de 7 de sus 9 integrantes; se requieren 5.",
+        "presencia de 7 de sus 9 integrantes; se requerían 5.",
         "Integrantes sin representación al pasar lista: Asiento 8; Asiento 9.",
         "Hubo debate.",
         "A las 10:05 horas se incorporó a distancia la persona Representante 8 (Asiento 8), con carácter de titular.",

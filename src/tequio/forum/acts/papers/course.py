@@ -13,6 +13,7 @@ from tequio.forum.acts.papers.annexes import Annexes, note_annexed
 from tequio.forum.acts.papers.blocks import Block
 from tequio.forum.acts.papers.phrases import begin_sentence, close_apposition, end_sentence, say_hour, word_attendee
 from tequio.forum.floor.models import Agreement, Step, Vote
+from tequio.forum.floor.queries import Floor
 from tequio.forum.floor.vocab import AgreementKind, StepKind, VotePurpose
 from tequio.forum.models import Holder
 from tequio.forum.queries.wording import fill_with_seat, fill_wording, find_article
@@ -39,9 +40,11 @@ class Course:
         self.approved = list(approved)
         self.agreements: list[blocks.Run] = []
         self.last_vote: int | None = None
+        self.steps: list[Step] = []
 
     def tell_steps(self, steps: Sequence[Step], approval: Vote | None = None) -> list[Block]:
         """Return what happened, with every point of the agenda. `approval` is the vote that approved this act."""
+        self.steps = list(steps)
         said: list[Block] = []
         for one in self.items.values():
             if one.kind == ItemKind.ROLL:
@@ -161,11 +164,19 @@ class Course:
         sentence = fill_with_seat(
             close_apposition(_say_accredited(holder), holder.name), {"who": who}, holder.seat, "who"
         )
-        said = [blocks.make_paragraph(end_sentence(begin_sentence(sentence).removesuffix(".")))]
+        sentence = end_sentence(begin_sentence(sentence).removesuffix("."))
+        if self._adds_to_quorum(step):
+            sentence += " " + _("From that moment on, this person counted for the quorum.")
+        said = [blocks.make_paragraph(sentence)]
         if holder.letter:
             annex = self.annexes.name_letter(holder.letter, self._find_item(step) or self.present)
             said += blocks.make_note(pgettext("act", "Named by"), [annex.link])
         return said
+
+    def _adds_to_quorum(self, step: Step) -> bool:
+        floor, at = Floor(self.session), self.steps.index(step)
+        before, after = (floor.go_back(self.steps[:end], step).quorum_for(None).present for end in (at, at + 1))
+        return after > before
 
     def _annex_approved(self, vote: Vote) -> list[Block]:
         if not vote.is_approved or vote.purpose != VotePurpose.MATTER:
