@@ -16,10 +16,12 @@ from django.utils.translation import get_language
 from django.utils.translation import gettext as _
 
 from tequio.kit.days import spell_day
+from tequio.kit.text import fold
 from tequio.paper.diploma import Diploma, write_diploma
 from tequio.people.queries import make_letterhead
 from tequio.training.certificates.models import Certificate
 from tequio.training.certificates.queries import read_signers
+from tequio.training.vocab import Activity
 
 
 def write_certificate(certificate: Certificate) -> bytes:
@@ -39,7 +41,7 @@ def _build_sheet(certificate: Certificate) -> Diploma:
         title=_("Certificate of attendance"),
         lead=_("Awarded to"),
         holder="",
-        reason=_("for taking part in"),
+        reason=_say_reason(Activity(certificate.workshop.activity), says["title"]),
         matter=says["title"],
         details=_("%(day)s · Duration: %(hours)s h") % {"day": on, "hours": says["hours"]},
         place_and_day=_("%(place)s, %(day)s") % {"place": says["place"], "day": issued_on},
@@ -48,6 +50,21 @@ def _build_sheet(certificate: Certificate) -> Diploma:
         language=get_language() or settings.LANGUAGE_CODE,
         dated=says["issued_on"],
     )
+
+
+def _say_reason(activity: Activity, title: str) -> str:
+    """Name the kind of activity, unless its title begins with that."""
+    if fold(title).split()[:1] == fold(str(activity.label)).split()[:1]:
+        return _("for taking part in")
+    return {
+        Activity.WORKSHOP: _("for taking part in the workshop"),
+        Activity.WEBINAR: _("for taking part in the webinar"),
+        Activity.AWARENESS: _("for taking part in the awareness session"),
+        Activity.PLAIN: _("for taking part in the session in plain language"),
+        Activity.TABLE: _("for taking part in the round table"),
+        Activity.EXCHANGE: _("for taking part in the exchange of experiences"),
+        Activity.SUMMIT: _("for taking part in the presentation"),
+    }[activity]
 
 
 def _fill_sheet(sheet: Diploma, certificate: Certificate) -> bytes:

@@ -30,6 +30,7 @@ from tequio.training.tests.worlds_classroom import (
     classroom,
 )
 from tequio.training.tests.worlds_school import asking, manage, school
+from tequio.training.vocab import Activity
 from tests.refusals import denied, refused
 
 
@@ -87,6 +88,20 @@ def test_a_certificate_is_corrected_revoked_replaced_and_erased(world, at, monke
         actions.correct_certificate(certificate=new, name="Otra", **world.by)
 
 
+def test_a_sheet_names_the_kind_of_activity_once(db, at, monkeypatch):
+    monkeypatch.setattr(exports, "write_diploma", lambda sheet: sheet)
+    world = classroom(at)
+    alter(world.classroom.gathering, title="Taller de datos")
+    own, *_rest = actions.issue_certificates(workshop=world.classroom, actor=world.coordination, at=at + DAY)
+    said = {}
+    for activity in Activity.values:
+        own.workshop.activity = activity
+        said[activity] = exports.write_certificate(own).reason
+    assert said["workshop"] == "por su participación en"
+    assert said["webinar"] == "por su participación en el seminario en línea"
+    assert said["round-table"] == "por su participación en la mesa de diálogo"
+
+
 def test_a_sheet_says_what_was_signed_and_the_last_correction_holds(db, at, settings, tmp_path, monkeypatch):
     settings.LOG_ROOT, settings.KEYS_ROOT, settings.LOG_ORIGIN = tmp_path / "log", tmp_path / "keys", "log.example/nl"
     monkeypatch.setattr(exports, "write_diploma", lambda sheet: sheet)
@@ -95,6 +110,7 @@ def test_a_sheet_says_what_was_signed_and_the_last_correction_holds(db, at, sett
     own, other, *_rest = actions.issue_certificates(workshop=world.classroom, actor=world.coordination, at=at + DAY)
     sheet = exports.write_certificate(own)
     assert (sheet.authority, sheet.matter, sheet.dated) == ("Secretaría de Cultura", str(world.classroom), "2023-06-13")
+    assert sheet.reason == "por su participación en el taller"
     assert (sheet.details, sheet.place_and_day) == (
         "12 de junio de 2023 · Duración: 2 h",
         "Nuevo León, a 13 de junio de 2023",
