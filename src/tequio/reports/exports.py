@@ -89,7 +89,7 @@ def lay_paper(report: Report, document: Document) -> Paper:
     blocks = [block for part in document["parts"] for block in _lay_part(part, photos, pictures)]
     version = f"{say_version(document)} {document.get('reason', '')}"
     closing = [Paragraph(one.strip()) for one in (document["credit"], f"{licence} {terms}", version)]
-    stamp = Paragraph("\n".join((_("To verify this document"), say_stamp(document))), "note")
+    stamp = Paragraph("\n".join((_("Cut-off of this report's data"), say_stamp(document))), "note")
     convener = report.workshop.gathering.answerer if report.workshop else None
     cover = _lay_photo(document["cover"], photos) if "cover" in document else None
     if isinstance(cover, Paragraph):  # says that it is gone

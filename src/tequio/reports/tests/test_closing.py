@@ -270,12 +270,12 @@ def test_tell_a_workshop_in_sentences_with_only_its_public_materials(world: Any,
     told = tell(replace(world.scope, workshop=held), *WORKSHOP)
 
     said = (
-        "el 15 de febrero de 2024",
+        "La actividad se llevó a cabo el 15 de febrero de 2024",
         "saber qué son los datos abiertos.",
         f"del compromiso «{world.lab.title}»",
         "a la primera de las tres etapas del Primer ciclo (",
-        "El propósito fue saber",
-        "Estuvo dirigido a quienes publican datos.",
+        "Se fijó este propósito: saber",
+        "La actividad estuvo dirigida a quienes publican datos.",
         "a cargo de la Dirección de Formación.",
         "Asistieron 27 mujeres y 22 hombres.",
         "estas 2 instituciones",

@@ -146,6 +146,11 @@ def test_the_diagnoses_that_it_cites_and_its_documents(world: SimpleNamespace, a
         1,
         [],
     )
+    for answered, is_said in ((3, True), (2, False)):
+        took_part = world.study.figures[0] | {"answered": answered}
+        type(world.study).objects.update(figures=[took_part, {"role": "reasons", "title": "", "rows": ranked}])
+        (study,) = find_own(making.find_diagnoses, world, "diagnostics")
+        assert (f"answered by 2 of the {answered} obliged" in repr(study.told)) == is_said
     drafting.reissue(world, drafting.issued(world, at, "Uno.", commitment=world.lab), at + DAY, "Dos.")
     assert [(one.span, figures(one.told)) for one in find_own(making.find_documents, world, "drafting")] == [
         ((TODAY, TODAY + DAY), "2")
@@ -159,7 +164,7 @@ def test_how_it_was_made_known(world: SimpleNamespace) -> None:
 
     portals = [{"name": "Norte", "on": "2023-06-12", "url": ""}, {"name": "Sur", "on": "", "url": ""}]
     for commitment in (world.lab, None):
-        campaign = add(Campaign, commitment=commitment)
+        campaign = add(Campaign, commitment=commitment, audiences="Escuelas\n\nBarrios", channels="Radio")
         for day in (LAST, FIRST):
             add(Launch, campaign=campaign, gathering=world.met, portals=portals)
             add(Handout, campaign=campaign, on=day, rows=[{"recipient": "Escuelas", "copies": 25}])
@@ -174,6 +179,7 @@ def test_how_it_was_made_known(world: SimpleNamespace) -> None:
         True,
     )
     assert [(figures(one.told), len(rows(one.told))) for one in others] == [("50 0 50", 2), ("", 2), ("2", 0)]
+    assert all(one in repr(others[1].told) for one in ("('Escuelas', 'Barrios')", "('Radio',)")), "two lists, no rows"
     assert {one.span for one in others} == {(FIRST, LAST)}
     assert [
         len(one)

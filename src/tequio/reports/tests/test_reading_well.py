@@ -89,7 +89,7 @@ def test_it_opens_with_three_figures_and_its_sentences_lead_to_the_annex(world: 
         ANNEX,
         ["1. Cómo va cada paso", "2. Cartas compromiso", "3. Evidencia aceptada", "4. Dónde leer más"],
     )
-    assert "Todavía no se ha publicado ninguna (anexo 2)." in repr(story)
+    assert "No hay publicaciones registradas (anexo 2)." in repr(story)
     assert all(one in repr(annex) for one in world.lab.milestones.values_list("title", flat=True))
 
 

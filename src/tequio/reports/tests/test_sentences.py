@@ -55,12 +55,22 @@ def test_leaves_to_the_annex_that_the_government_is_done_unless_somebody_differs
         track="government", completion="complete", explanation="Listo.", actor=world.coordination, **said
     )
     assert ("Listo." in read_story(), "Listo." in repr(tell(world.scope, "final_outcome"))) == (False, True)
+    assert "Se reporta como concluido. Listo." in repr(tell(world.scope, "final_outcome"))
 
     actions.assess_commitment(
         track="society", completion="limited", explanation="Falta.", actor=world.monitoring, **said
     )
 
     assert all(one in read_story() for one in ("Listo.", "Falta."))
+
+
+@pytest.mark.parametrize(("role", "said"), [("lead", "Líder"), ("", "Líder"), ("support", "Contraparte")])
+def test_calls_nobody_a_lead_who_only_supports(world: Any, role: str, said: str) -> None:
+    world.lab.parties.filter(milestone=None, key_action=None).update(section="nongovernment", role=role)
+
+    (listed,) = keep(Table, tell(world.scope, "final_presentation"))
+
+    assert listed.rows[0][0] == f"{said} no gubernamental"
 
 
 @pytest.mark.parametrize(
@@ -78,7 +88,9 @@ def test_says_where_and_for_whom_and_lowers_no_name() -> None:
         audiences = [say_audience(one) for one in ("Personal estatal", "Monterrey y Apodaca")]
 
     assert venues == ["en el Salón de usos múltiples", "en LABNL"]
-    assert audiences == ["Estuvo dirigido a personal estatal", "Estuvo dirigido a: Monterrey y Apodaca"]
+    assert audiences == [
+        f"La actividad estuvo dirigida {one}" for one in ("a personal estatal", "a: Monterrey y Apodaca")
+    ]
 
 
 def test_says_in_a_sentence_who_speaks_of_whatever_sector() -> None:

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterator, Sequence
 from dataclasses import replace
 
 from django.db.models import Q
@@ -12,6 +12,7 @@ from django.utils.translation import ngettext
 
 from tequio.paper.writing import Heading, Paragraph, table
 from tequio.plans.models import Commitment, Party, Share
+from tequio.plans.vocab import PartyRole, Section
 from tequio.reports.sections.closing.steps import prove_standing
 from tequio.reports.sections.closing.wording import noon_of, of_commitment, say_pair
 from tequio.reports.sections.prose import (
@@ -60,7 +61,7 @@ def tell_presentation(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     yield from lay_prose(said if promise else commitment.lede)
     yield cite_page(commitment, commitment.title)
     if parties := tracking.promise_of(commitment).parties:
-        rows = [(str(heading), join_lines(*dict.fromkeys(map(_name_party, own)))) for heading, own in parties]
+        rows = [(_name_list(name, own), join_lines(*dict.fromkeys(map(_name_party, own)))) for name, own in parties]
         yield table((_("Its part"), _("Who")), rows, (2, 5))
     else:
         yield Gap(_("The commitment names no institution."), write_address(commitment.get_absolute_url()))
@@ -72,6 +73,12 @@ def _say_length(commitment: Commitment) -> str:
         return say_term(*days)
     said = ngettext("It was planned for one month, %(when)s.", "It was planned for %(n)s months, %(when)s.", months)
     return said % {"n": months, "when": say_when(*days)}
+
+
+def _name_list(name: str, parties: Sequence[Party | Share]) -> str:
+    """The form calls its non-government list a lead, whatever role each party has in it."""
+    roles = {one.role for one in parties if isinstance(one, Party) and one.section == Section.NONGOVERNMENT}
+    return _("Non-government counterpart") if roles - {"", PartyRole.LEAD} else name
 
 
 def _name_party(party: Party | Share) -> str:
@@ -108,9 +115,12 @@ def tell_outcome(scope: Scope, commitment: Commitment) -> Iterator[Told]:
         yield Figure(key, label, str(count), is_shown=False, rank=9 if count else 0)
     for side in tracks.speaking_sides:
         reply = side.reply and say_pair(_("Reply"), side.reply.text)
-        said = tuple(lay_prose(side.sentence, side.assessment and side.assessment.explanation, reply))
+        why = side.assessment and side.assessment.explanation
         is_claim = (side.track, side.completion) == (Track.GOVERNMENT, Completion.COMPLETE)
-        yield from [prove_standing(*said)] if is_claim and not (reply or tracks.is_different) else said
+        if is_claim and not (reply or tracks.is_different):
+            yield prove_standing(*lay_prose(_("It is reported as concluded."), why))
+        else:
+            yield from lay_prose(side.sentence, why, reply)
     for one in published_evaluations().filter(commitment=commitment).select_related("commitment__plan__jurisdiction"):
         if uses_part(scope, "evaluations"):
             yield from (Heading(one.title), Paragraph(one.findings), cite_page(one, one.title))

@@ -117,7 +117,7 @@ def _lay_study(diagnosis: Diagnosis) -> Iterator[Told]:
             ngettext("One obliged institution answered.", "%(n)s obliged institutions answered.", answered), n=answered
         ),
     )
-    if blocks := tuple(_lay_grounds(diagnosis, tables.get("reasons", {"rows": []}))):
+    if blocks := tuple(_lay_grounds(diagnosis, tables.get("reasons", {"rows": []}), answered)):
         yield Proof(_("Diagnosis: %(title)s") % {"title": diagnosis.title}, blocks)
     if diagnosis.caveat:
         yield Paragraph(diagnosis.caveat, "note")
@@ -128,7 +128,7 @@ def _list_notes(diagnosis: Diagnosis, kind: str) -> tuple[str, ...]:
     return tuple(join_sentences(one.title, one.text) for one in diagnosis.notes.all() if one.kind == kind)
 
 
-def _lay_grounds(diagnosis: Diagnosis, reasons: Mapping[str, Any]) -> Iterator[Printed]:
+def _lay_grounds(diagnosis: Diagnosis, reasons: Mapping[str, Any], answered: int) -> Iterator[Printed]:
     if sources := _list_notes(diagnosis, NoteKind.SOURCE):
         yield from (Heading(_("Sources that were reviewed")), Items(sources))
     if first := [row for row in reasons["rows"] if 0 < (row["rank"] or 0) <= _FIRST_REASONS]:
@@ -136,6 +136,9 @@ def _lay_grounds(diagnosis: Diagnosis, reasons: Mapping[str, Any]) -> Iterator[P
         rows = [(str(one["rank"]), one["label"], share % {"some": one["count"], "all": one["of"]}) for one in first]
         yield Heading(reasons["title"])
         yield table((_("Place in the ranking"), _("Answer"), _("Institutions")), rows, (1.2, 6, 1.8))
+        if (some := first[0]["of"]) < answered:
+            said = _("This question was answered by %(some)s of the %(all)s obliged institutions that took part.")
+            yield Paragraph(write_sentence(said, some=some, all=answered), "note")
 
 
 def find_documents(scope: Scope, commitment: Commitment) -> Iterator[Episode]:

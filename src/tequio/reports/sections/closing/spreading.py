@@ -14,7 +14,7 @@ from tequio.outreach.campaigns.models import Bulletin, Campaign, Handout, Launch
 from tequio.outreach.campaigns.queries import sum_copies
 from tequio.outreach.media.models import Appearance
 from tequio.outreach.queries import published_items
-from tequio.paper.writing import Items, Paragraph, table
+from tequio.paper.writing import Heading, Items, Paragraph, table
 from tequio.people.electoral.queries import periods_reaching
 from tequio.people.models import Institution
 from tequio.plans.models import Commitment
@@ -28,7 +28,7 @@ from tequio.reports.sections.saying import (
     uses_part,
     write_address,
 )
-from tequio.reports.sections.telling import Figure, Gap, Proof, Scope, Told
+from tequio.reports.sections.telling import Figure, Gap, Printed, Proof, Scope, Told
 from tequio.web.templatetags.tequio import day, thousands
 
 
@@ -88,11 +88,14 @@ def _lay_strategy(campaign: Campaign, posts: Sequence[Bulletin]) -> Iterator[Tol
         say_purpose(campaign.objective, is_past=True),
         campaign.product and write_naming(spread, "title", campaign.product),
     )
-    reach = (_("Whom it speaks to"), _("By which channels")), [(campaign.audiences, campaign.channels)]
-    rows = [(day(one.released_on), one.title, one.get_channel_display()) for one in posts]
-    tables = (table(*reach), table((_("Day"), _("What is told"), _("Channel")), rows, (1.8, 5, 3)))
-    if blocks := tuple(one for one in tables if one.columns):
-        yield Proof(campaign.title, blocks)
+    blocks: list[Printed] = []
+    for heading, text in ((_("Whom it speaks to"), campaign.audiences), (_("By which channels"), campaign.channels)):
+        if lines := tuple(filter(None, map(str.strip, text.splitlines()))):
+            blocks += [Heading(heading), Items(lines)]
+    if rows := [(day(one.released_on), one.title, one.get_channel_display()) for one in posts]:
+        blocks.append(table((_("Day"), _("What is told"), _("Channel")), rows, (1.8, 5, 3)))
+    if blocks:
+        yield Proof(campaign.title, tuple(blocks))
     yield cite_page(campaign, campaign.title)
 
 
@@ -161,7 +164,7 @@ def _say_pledged(institutions: int, practices: int, published: int) -> Iterator[
     pledged = ngettext("One practice was pledged.", "In all, %(n)s practices were pledged.", practices)
     kept = ngettext("One is published already.", "%(n)s are published already.", published)
     yield from (write_sentence(signed, n=institutions), write_sentence(pledged, n=practices))
-    yield write_sentence(kept, n=published) if published else _("None has been published yet.")
+    yield write_sentence(kept, n=published) if published else _("No publication is on record.")
 
 
 def _name_whole(body: Institution) -> str:
