@@ -187,7 +187,8 @@ def test_a_matrix_and_a_list_become_public_plans_with_verified_steps(site):
     prove_step(site, liaison, verifier, "Abrir el mapa de obras")
 
     chief.page.goto(f"{site.url}/escritorio/")
-    chief.press("Importar un documento", "link")
+    chief.page.locator("#tasks summary").first.click()
+    chief.page.locator("#tasks").get_by_role("link", name="Importar un documento").click()
     chief.upload("compromisos.csv", LIST.encode())
     chief.press("Leer los documentos")
     launch(chief, {}, lead="Obras Públicas", is_first=False)
