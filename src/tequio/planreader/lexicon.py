@@ -156,6 +156,9 @@ EVIDENCE = {
     r"prototipo": "prototype",
     r"documento final|version final": "final-document",
     r"minuta": "minutes",
+    r"actas?\b": "act",
+    r"(?<!de )oficios?\b": "official-letter",  # not what is public «de oficio»
+    r"listas? de asistencia": "attendance-list",
     r"relatoria": "proceedings",
     r"micrositio|sitio web|pagina web": "microsite",
     r"comunicado": "press-release",

@@ -75,3 +75,9 @@ def test_the_codes_are_those_of_the_vocabularies() -> None:
 def test_the_targets_are_the_169_of_the_agenda() -> None:
     assert len(vocab.SDG_TARGETS) == 169
     assert all(sdg.is_target(code) for code in vocab.SDG_TARGETS)
+
+
+def test_a_plan_announces_the_kinds_that_offices_hand_in() -> None:
+    said = ("acta de la sesion", "oficio de entrega", "listas de asistencia", "informacion publica de oficio", "actual")
+
+    assert [lexicon.evidence_kind(one) for one in said] == ["act", "official-letter", "attendance-list", None, None]
