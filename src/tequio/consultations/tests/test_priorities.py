@@ -131,9 +131,9 @@ def test_a_published_ranking_is_frozen_cited_and_read_by_the_lab(world, at, by, 
 
 def test_a_draft_says_what_it_lacks_instead_of_offering_to_publish(world, at, by, client_of):
     ranking, client = worlds.ranking(world, at, {"Aire": (2, 2, 2)}), client_of(world.coordination)
-    alone = client.get(ranking.get_absolute_url()).text
+    alone = client.get(ranking.get_absolute_url()).text.partition("<main")[2]
     actions.save_topic(ranking=ranking, title="Luz", scores=GOOD, **by)
-    whole = client.get(ranking.get_absolute_url()).text
+    whole = client.get(ranking.get_absolute_url()).text.partition("<main")[2]
 
     assert [("dos temas" in one, "/publicar/" in one) for one in (alone, whole)] == [
         (True, False),

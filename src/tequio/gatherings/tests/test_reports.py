@@ -136,7 +136,7 @@ def test_its_paper_and_the_search_hold_its_words(world: Any, at: datetime, met: 
     lists = [one.items for one in blocks if hasattr(one, "items")]
     learned, task = met.lessons.all()
 
-    assert [row[1:] for row in counts[::2]] == [("1", "2", "4", "8", "15"), ("100001", "2", "4", "8", "100015")]
+    assert [row[1:] for row in counts[::2]] == [("1", "2", "4", "8", "15"), ("100,001", "2", "4", "8", "100,015")]
     assert [(text, owner, "12" in due) for text, owner, due in tasks] == [("Enviar", met.convener.name, True)]
     assert lists == [
         ("Comité", "Núcleo"),

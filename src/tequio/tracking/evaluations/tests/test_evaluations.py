@@ -59,7 +59,7 @@ def drafted(world: SimpleNamespace, at: datetime) -> Evaluation:
 def read_as_coordination(world: SimpleNamespace) -> str:
     client = Client()
     client.force_login(world.coordination.user)
-    return client.get(world.evaluation.get_absolute_url()).text
+    return client.get(world.evaluation.get_absolute_url()).text.partition("<main")[2]
 
 
 def score(world: SimpleNamespace, by: Any, at: datetime, *given: int, comment: str = "") -> Any:
@@ -104,7 +104,7 @@ def test_two_sectors_are_too_few_and_the_reason_is_told(world: SimpleNamespace, 
 
     assert not Evaluation.objects.get(pk=world.evaluation.pk).is_published
     assert_barred(world.coordination, f"{world.evaluation.get_absolute_url()}publicar/", "3 or more are needed")
-    shown = read_as_coordination(world).partition("<main")[2]
+    shown = read_as_coordination(world)
     assert ("/publicar/" in shown, "Solo han evaluado 2 sectores" in shown) == (False, True)
 
 
