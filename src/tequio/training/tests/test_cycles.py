@@ -139,7 +139,7 @@ def test_a_programme_fits_its_workshop_and_tells_the_times_that_follow(world):
     ]
     _heading, table, speakers = reporting.lay_programme(made)
     assert tuple(table.rows[0]) == ("10:00", "Uno", f"Enlace, {culture.name}", "Gobierno")
-    assert speakers.text.endswith(": Gobierno, 2.")
+    assert speakers.text == "El programa incluye 2 intervenciones del gobierno."
     annex = workshops.write_annex(made.gathering)["workshop"]
     assert (annex["starts"], annex["minutes"], annex["programme"][0]) == ("10:00", 120, first)
     assert read_columns(made.gathering, "revision reason") == (2, "Ya hay")
