@@ -90,7 +90,6 @@ class Flow:
     _letters: int = 0
     # How many numbered items went before; a paragraph that was deleted may or may not count.
     _steps: frozenset[int] = frozenset({0})
-    _pictures_lost: int = 0
     _has_words: bool = False
     is_rich: bool = False
     note: int = 0  # the one that is being read
@@ -99,6 +98,7 @@ class Flow:
     _waiting: list[tuple[bool, list[Piece]]] = field(default_factory=list)  # pictures, and whether words went before
     _references: dict[str, str] = field(default_factory=dict)  # of pictures, by their place in the package
     _begun: int = 0  # the first piece of this paragraph
+    _pictures_lost: int = 0  # before this paragraph
 
     def write(self, words: str, track: Track, is_hidden: bool = False, look: Look = PLAIN) -> None:
         """Add words, or count those that are hidden or crossed out. A tab is a blank: it is the sign of a cell."""
