@@ -97,7 +97,7 @@ def copy_session(page, data):
     yield f"anticipación: {session['notice_given']}. La regla pide {session['notice_owed']}"
     if quorum := data.json(f"/api/v1/sessions/{page.id}")["quorum"]:
         yield "{present} de …{seats} integrantes…mínimo… {needed}".format(**quorum)
-        yield "{present} de …{seats} integrantes…se requiere… {needed}".format(**quorum)
+        yield "{present} de …{seats} integrantes…se requ… {needed}".format(**quorum)
         marks = (one for one in data.csv(f"/{page.place}/asistencia.csv") if one["session_urn"].endswith(page.id))
         came = sum(one["presence"] in ("titular", "substitute") for one in marks)
         yield from (f"Integrantes que cuentan: {one} de {quorum['seats']}" for one in (quorum["present"], came))
