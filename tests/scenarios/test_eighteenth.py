@@ -57,7 +57,7 @@ def test_the_act_says_what_the_scenario_asks(act: Act) -> None:
     # The institute counts once with its substitute; the Congress only after hers is accredited.
     assert [one["totals"]["yes"] for one in told["votes"]] == [7, 7, 7, 7, 7, 8]
     assert said.count("contó para el quórum") == said.count("Legislativo. A partir de ese momento contó") == 1
-    assert "Fracción V: se retoma.\nSometido a votación, el asunto «Acreditación de la suplencia del Poder" in said
+    assert "Fracción V (continuación).\nSometido a votación, el asunto «Acreditación de la suplencia del Poder" in said
     assert "No se asentaron intervenciones" not in said
     (intervention,) = told["interventions"]
     assert "niñas, niños y adolescentes" in intervention["text"]

@@ -213,7 +213,12 @@ class PaperForm(RefusableForm):
     letter = _LetterField(
         Letter.objects.none(), label=_("Or a letter"), to_field_name="public_id", required=False, empty_label="–"
     )
-    url = forms.CharField(label=_("Or a link to a page of this site"), max_length=LONGEST_LINE, required=False)
+    url = forms.CharField(
+        label=_("Or a link to a page of this site"),
+        help_text=_("A page can change. If it is to be approved, upload it as a file: the minutes then fix it."),
+        max_length=LONGEST_LINE,
+        required=False,
+    )
 
     def __init__(self, data: Any, files: Any, *, letters: QuerySet[Letter]) -> None:
         super().__init__(data, files)
