@@ -53,7 +53,7 @@ def test_the_act_says_what_the_scenario_asks(act: Act) -> None:
     assert agreements[4]["observations_until"] == "2020-01-31"
     assert "Se tuvo por acreditado al Comisionado como suplente del IACIP." in said
     assert "acreditada a la Coordinadora de la Unidad de Transparencia como suplente del Poder Legislativo." in said
-    assert "De los anexos 2, 3, 4 y 5 solo se asienta la dirección" in said
+    assert all(one["sha256"] for one in told["annexes"])
     # The institute counts once with its substitute; the Congress only after hers is accredited.
     assert [one["totals"]["yes"] for one in told["votes"]] == [7, 7, 7, 7, 7, 8]
     assert said.count("contó para el quórum") == said.count("Legislativo. A partir de ese momento contó") == 1

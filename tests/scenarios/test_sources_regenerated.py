@@ -14,6 +14,7 @@ from django.test import Client
 
 from tequio.contributions import actions as contributions
 from tequio.contributions.models import Point
+from tequio.forum.acts.models import Act
 from tequio.kit import clock
 from tequio.outreach.social import actions as social
 from tequio.outreach.social import queries as networks
@@ -146,6 +147,8 @@ def test_the_act_of_001_with_its_annexes(monkeypatch: pytest.MonkeyPatch) -> Non
         bound = download(act.address("act_bound"))
         (row,) = (one for one in networks.list_read(networks.work_report(world.report)) if one["shown"] == "77.41")
         social.correct_figure(report=world.report, id=row["id"], value="79.41", reason="Errata.", **world.by)
+        assert "79.41" not in download(act.address("act_bound"))
+        Act.objects.update(pages={})  # as 0.2.0 froze it: the pages are printed as they are now
         changed = download(act.address("act_bound"))
 
     hold_to_source("001", bound, least=415 / 445)

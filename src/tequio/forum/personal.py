@@ -79,7 +79,7 @@ REGISTER = (
             Table(Attendee, internal=("name", "title", "institution")),
             Table(Step, internal=("text", "frozen", "changes")),
             Table(Vote, internal=("ballots", "frozen")),
-            Table(Act, internal=("text", "words", "sheet", "officers", "approved", "original")),
+            Table(Act, internal=("text", "words", "sheet", "officers", "approved", "pages", "original")),
             Table(Addendum, internal=("text",)),
             Table(BroughtAct, internal=("name", "data", "extracted", "typed")),
         ),

@@ -6,6 +6,7 @@ from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from urllib.parse import urlsplit
 
+from django.conf import settings
 from django.urls import Resolver404, resolve
 
 from tequio.kit.part import leads_on
@@ -20,6 +21,7 @@ class Printout:
     title: str
     url: str
     blocks: tuple[Block, ...]
+    may_be_kept: bool = True  # not where personal data may still be cut from it
 
     def nest_blocks(self) -> Iterator[Block]:
         """Yield its blocks to stand below a heading of another paper."""
@@ -32,6 +34,8 @@ printers: Slot[[], Mapping[str, Callable[[Mapping[str, str]], Printout | None]]]
 
 def find_printout(url: str) -> Printout | None:
     """Return what a page of this site says; None where it is not public, or its room does not print it."""
+    if not url.startswith(("/", f"{settings.BASE_URL}/")):
+        return None
     try:
         asked = resolve(urlsplit(url).path)
     except Resolver404:

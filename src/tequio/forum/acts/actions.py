@@ -321,6 +321,7 @@ def _publish_paper(act: Act, file: File, actor: Actor, at: datetime, legal_basis
 def _seal_act(act: Act, draft: assembly.Draft, at: datetime) -> None:
     act.text, act.sha256 = encode_document(draft.document)
     act.title, act.searched, act.frozen_at = draft.document["title"], draft.searched, at
+    act.pages = {one.page.sha256: one.page.text for one in draft.annexes if one.page}
     act.session.sealed_at = at
     act.session.save(update_fields=["sealed_at"])
 

@@ -58,6 +58,8 @@ class Act(Frozen):
     approved = models.JSONField(default=dict, blank=True)
     # Its objective, agenda and agreements as they were frozen: what it is found by.
     searched = models.TextField(blank=True)
+    # The text of each page of the site that it annexes, as it was frozen, by its SHA-256.
+    pages = models.JSONField(default=dict, blank=True)
     # Of one that was signed on paper: that paper.
     original = models.ForeignKey(File, on_delete=models.PROTECT, null=True, blank=True, related_name="+")
 

@@ -215,7 +215,10 @@ class PaperForm(RefusableForm):
     )
     url = forms.CharField(
         label=_("Or a link to a page of this site"),
-        help_text=_("A page can change. If it is to be approved, upload it as a file: the minutes then fix it."),
+        help_text=_(
+            "The minutes keep the text of a public commitment, format, reform, call or social media report."
+            " Of any other page they state only the address: upload it as a file."
+        ),
         max_length=LONGEST_LINE,
         required=False,
     )

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Iterator
 from datetime import UTC, datetime, timedelta
+from hashlib import sha256
 from io import BytesIO
 from typing import Any
 
@@ -15,7 +16,7 @@ from django.test import Client
 
 from tequio.forum.acts import actions
 from tequio.forum.acts.models import Act
-from tequio.forum.acts.papers import binding
+from tequio.forum.acts.papers import binding, package
 from tequio.forum.charter import actions as charters
 from tequio.forum.floor import actions as floor
 from tequio.forum.sessions import actions as sessions
@@ -23,6 +24,7 @@ from tequio.forum.tests import worlds, worlds_acts, worlds_floor
 from tequio.kit import clock
 from tequio.paper import typeset
 from tequio.paper.writing import Paper, Paragraph
+from tequio.web.printouts import find_printout
 from tests.archival import find_faults
 from tests.scenarios.facts import read_text
 
@@ -70,6 +72,33 @@ def test_a_page_is_printed_once_it_is_public_and_an_addendum_always(world: Any) 
     assert "2 suplentes" in annex
     assert find_faults(bound, page.ValidationProfile.PDF_UA_1) == []
     assert binding.bind_act(act) == bound
+
+
+def test_a_public_page_is_kept_under_its_hash_whatever_becomes_of_it(world: Any) -> None:
+    charters.REFORM_WORKFLOW.publish(item=world.reform, **world.by)
+    act = freeze(world, {"url": world.reform.get_absolute_url()})
+    assert "También se lee en" in read_text(binding.bind_act(act))
+    assert "solo se asienta" not in worlds_acts.read_words(act.document)
+    same = type(world.reform).objects.filter(pk=world.reform.pk)
+
+    same.update(title="Otra reforma")
+
+    bound, packed = read_text(binding.bind_act(act)), dict(package.lay_out_package(act))
+    assert [words in bound for words in ("cambió", world.reform.title, "Otra reforma")] == [True, True, False]
+    assert sha256(packed["anexos/01-documento-1.json"]).hexdigest() == act.document["annexes"][0]["sha256"]
+    assert "2 suplentes" in packed["anexos/01-documento-1.html"].decode()
+
+    same.update(is_public=False)
+
+    assert "2 suplentes" not in read_text(binding.bind_act(act))
+    assert not [name for name, _file in package.lay_out_package(act) if name.startswith("anexos/")]
+
+
+def test_the_same_path_on_another_site_is_no_page_of_ours(world: Any) -> None:
+    charters.REFORM_WORKFLOW.publish(item=world.reform, **world.by)
+    path = world.reform.get_absolute_url()
+
+    assert (bool(find_printout(path)), find_printout(f"https://otro.example{path}")) == (True, None)
 
 
 def test_a_public_pdf_stands_behind_its_annex_and_no_other_file(world: Any, monkeypatch: pytest.MonkeyPatch) -> None:

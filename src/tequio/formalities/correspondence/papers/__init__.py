@@ -88,4 +88,4 @@ def print_letter(asked: Mapping[str, str]) -> Printout | None:
     paper = build_letter(letter, is_whole=False)
     notes = (words.cut_private(" · ".join(lines)) for lines, _note, _is_wrong in queries.describe_notes(letter))
     said = (Paragraph(paper.header, "note"), *paper.blocks, *(Paragraph(one, "note") for one in notes))
-    return Printout(paper.title, letter.get_absolute_url(), said)
+    return Printout(paper.title, letter.get_absolute_url(), said, may_be_kept=False)

@@ -16,8 +16,10 @@ from tequio.formalities.correspondence import queries as letters
 from tequio.formalities.correspondence.models import Letter
 from tequio.forum.acts.papers import blocks
 from tequio.forum.acts.papers.blocks import Block, Run
+from tequio.forum.acts.papers.pages import PageText, write_page
 from tequio.forum.queries.wording import join_numbers
 from tequio.forum.sessions.models import Item, Paper
+from tequio.web.printouts import find_printout
 
 
 @dataclass(frozen=True)
@@ -55,8 +57,16 @@ class Annex:
         return bool(self.letter and not (self.letter.is_public or self.is_withdrawn))
 
     @cached_property
+    def page(self) -> PageText | None:
+        """What is kept of a public page of this site."""
+        printout = None if self.file or self.letter else find_printout(self.url)
+        return write_page(printout) if printout and printout.may_be_kept else None
+
+    @cached_property
     def text_sha256(self) -> str | None:
-        """The hash of the public text of a letter that has no scan."""
+        """The hash of the text of a page, or of the public text of a letter that has no scan."""
+        if self.page:
+            return self.page.sha256
         return letters.write_text(self.letter)[1] if self.letter and not self.file else None
 
     @property
@@ -151,6 +161,8 @@ def _describe_annex(annex: Annex) -> list[str]:
         said.append(_("Agenda: %(cite)s") % {"cite": annex.item.cite})
     if annex.is_withdrawn:
         said.append(_("It is not published: the letter was withdrawn."))
+    elif annex.page:
+        said.append(_("Its text is kept with these minutes. It was taken from %(url)s") % {"url": annex.url})
     elif annex.file is None:
         said.append(_("It is read at %(url)s") % {"url": annex.url})
     elif annex.file.is_private:

@@ -1,14 +1,13 @@
-"""An act bound with its addenda and annexes: one PDF to read, made anew of what everybody may read now."""
+"""An act bound with its addenda and annexes: one PDF to read, made anew with those that are public now."""
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator, Mapping, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from contextlib import ExitStack
 from io import BytesIO
 from typing import Any
 
 import pikepdf
-from django.conf import settings
 from django.utils import translation
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
@@ -18,8 +17,7 @@ from tequio.files.models import File
 from tequio.forum.acts.models import Act
 from tequio.forum.acts.papers import blocks, printing
 from tequio.forum.acts.papers.blocks import Block
-from tequio.paper import writing
-from tequio.web.printouts import find_printout
+from tequio.forum.acts.papers.pages import read_page
 
 MOST_BYTES, MOST_PAGES = 40_000_000, 600  # of annexed files together; what does not fit is only named
 
@@ -30,7 +28,7 @@ def bind_act(act: Act) -> bytes:
     with translation.override(document["language"]), ExitStack() as held:
         enclosed = dict(_open_files(annexes, held))
         said = [*document["blocks"], *_tell_addenda(act)]
-        said += [one for annex in annexes for one in _tell_annex(annex, annex["number"] in enclosed)]
+        said += [one for annex in annexes for one in _tell_annex(act, annex, annex["number"] in enclosed)]
         warning = _("A reading copy, with annexes. The minutes and their signatures are at %(url)s")
         made = printing.write_act_pdf(act, {**document, "blocks": said}, warning=warning % {"url": document["address"]})
         return _insert_files(made, [enclosed.get(one["number"]) for one in annexes]) if enclosed else made
@@ -49,32 +47,25 @@ def _tell_addenda(act: Act) -> Iterator[Block]:
             yield one | {"level": one["level"] + 1} if one["kind"] == "heading" else one
 
 
-def _tell_annex(annex: Mapping[str, Any], is_enclosed: bool) -> Iterator[Block]:
+def _tell_annex(act: Act, annex: Mapping[str, Any], is_enclosed: bool) -> Iterator[Block]:
     label = pgettext("act", "Annex %(n)s") % {"n": annex["number"]}
     yield _open_part(f"{label}. {annex['title']}")
-    if printout := find_printout(annex["url"]):
-        said = _("As it is published at %(url)s; it may have changed since the session.")
-        yield blocks.make_paragraph(said % {"url": f"{settings.BASE_URL}{printout.url}"}, style="note")
-        if printout.title not in annex["title"]:
-            yield blocks.make_paragraph(blocks.make_strong(printout.title))
-        yield from _convert_blocks(printout.nest_blocks())
+    kept, now = read_page(act, annex)
+    if page := kept or now:
+        if not kept:
+            said = _("As it is published at %(url)s; it may have changed since the session.")
+        elif kept == now:
+            said = _("The text that was kept with the minutes. It is also read at %(url)s")
+        else:
+            said = _("The text that was kept with the minutes. Its page has changed since: %(url)s")
+        yield blocks.make_paragraph(said % annex, style="note")
+        if page.document["title"] not in annex["title"]:
+            yield blocks.make_paragraph(blocks.make_strong(page.document["title"]))
+        yield from page.document["blocks"]
     elif not is_enclosed:
         yield blocks.make_paragraph(_("It is not public, or cannot be printed here. See %(url)s") % annex)
     if is_enclosed:
         yield blocks.make_paragraph(_("The pages of its file follow; they are not numbered with these."))
-
-
-def _convert_blocks(told: Iterable[writing.Block]) -> Iterator[Block]:
-    for one in told:
-        match one:
-            case writing.Heading():
-                yield blocks.make_heading(one.text, "", one.level)
-            case writing.Paragraph():
-                yield from blocks.split_paragraphs(one.text, {"note": "note", "aside": "quote"}.get(one.style, ""))
-            case writing.Items():
-                yield {"kind": "list", "items": one.items, "is_numbered": one.is_numbered}
-            case writing.Table() if one.columns:
-                yield {"kind": "table", "columns": one.columns, "rows": one.rows, "widths": one.shares}
 
 
 def _open_files(annexes: Sequence[Mapping[str, Any]], held: ExitStack) -> Iterator[tuple[int, pikepdf.Pdf]]:

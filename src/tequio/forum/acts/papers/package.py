@@ -21,6 +21,7 @@ from tequio.formalities.signing import queries as signing
 from tequio.formalities.signing.models import Instrument
 from tequio.forum.acts.models import Act, Frozen
 from tequio.forum.acts.papers import printing
+from tequio.forum.acts.papers.pages import read_page
 from tequio.forum.acts.queries import find_pictures
 from tequio.kit.urn import parse
 from tequio.paper.notice import read_notice
@@ -104,11 +105,21 @@ def _list_annexes(act: Act) -> Iterator[Piece]:
             yield Piece(f"{stem}.json", _describe_copy(one, sha256), text.encode())
             yield Piece(f"{stem}.txt", _("The same letter, to be read."), _write_letter(letter))
         elif not one["file"]:
-            yield Piece(stem, f"{one['title']}. " + _("It is read at %(url)s") % {"url": one["url"]})
+            yield from _list_page(act, one, stem)
         elif file and file.pk in public:
             yield Piece(_name_file(stem, file), _describe_copy(one, file.public_copy_id), file.public_copy)
         else:
             yield _withhold_file(stem, f"{one['title']}.", one["original_sha256"])
+
+
+def _list_page(act: Act, annex: dict[str, Any], stem: str) -> Iterator[Piece]:
+    if kept := read_page(act, annex)[0]:
+        yield Piece(f"{stem}.json", f"{annex['title']}.", kept.text.encode())
+        yield Piece(f"{stem}.html", _("The same, for any browser."), printing.write_html(act.document | kept.document))
+    elif annex["sha256"] in act.pages:
+        yield _withhold_file(stem, f"{annex['title']}.", annex["sha256"])
+    else:
+        yield Piece(stem, f"{annex['title']}. " + _("It is read at %(url)s") % annex)
 
 
 def _write_letter(letter: Letter) -> bytes:

@@ -8,7 +8,6 @@ from contextlib import contextmanager
 from textwrap import shorten
 from typing import Any
 
-from django.conf import settings
 from django.core.files.uploadedfile import SimpleUploadedFile
 from django.utils.translation import gettext as _
 
@@ -121,7 +120,7 @@ class Retelling:
             self._annex_letter(self._find_letter("number", row["number"]), row["number"], None)
 
     def _annex_page(self, url: str, row: Row) -> Paper:
-        found = find_printout(url) if url.startswith(("/", f"{settings.BASE_URL}/")) else None
+        found = find_printout(url)
         if found is None:
             raise Refused(
                 "pages", _("This is not a public page of this site that minutes can annex: %(url)s") % {"url": url}
