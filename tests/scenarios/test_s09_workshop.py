@@ -222,7 +222,7 @@ def ask_and_certify(world: SimpleNamespace, workshop: Workshop) -> str:
     assert overflow(page) == 0
     sheet = download(follow_mail(world, "Tu constancia"), "Descargar mi constancia")
     assert GUEST in sheet
-    assert "30 de mayo de 2024 · Duración: 2 h" in sheet
+    assert "30 de mayo de 2024 · Duración: 2 horas" in sheet
     keeper.settle(at=DAY)
     return str(re.findall(r"\w{4}(?:-\w{4}){3}", sheet)[0])
 

@@ -31,6 +31,7 @@ class Diploma:
     dated: str  # ISO: the same sheet makes the same bytes
     letterhead: Letterhead | None = None  # only its logo is shown
     signers: tuple[tuple[str, str, str], ...] = ()  # name, post, institution; at most MOST_SIGNERS
+    government: str = ""  # stands above an authority that is one of its offices
 
 
 def write_diploma(diploma: Diploma) -> bytes:

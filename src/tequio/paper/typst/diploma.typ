@@ -47,6 +47,7 @@
   image(bytes(head.arms), format: "svg", width: head.arms_size.at(0) * 0.85cm, alt: head.arms_alt)
   v(0.3cm)
 }
+#if paper.government != "" { fit(11pt, 0.4cm, paper.government, fill: faint, tracking: 0.04em); v(0.25cm) }
 #fit(14pt, 0.9cm, paper.authority, weight: "semibold", tracking: 0.04em)
 #v(1.2fr)
 #fit(42pt, 1.3cm, paper.title, font: serif, wrap: heading)

@@ -59,7 +59,7 @@ from tequio.people.queries.judging import (
     deciders_of,
     own_work,
 )
-from tequio.people.queries.letterheads import make_letterhead
+from tequio.people.queries.letterheads import make_letterhead, name_government
 from tequio.people.queries.people import (
     DEFAULT_REVIEWERS,
     DEFAULT_REVIEWERS_OF_COORDINATION,

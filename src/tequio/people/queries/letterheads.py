@@ -47,6 +47,12 @@ def make_letterhead(
     )
 
 
+def name_government(place: Jurisdiction, institution: Institution | None) -> str:
+    """Name the government of a place, if an institution is one of its offices and does not name the place itself."""
+    is_office = institution and _is_of_government(institution, place) and place.name not in institution.name
+    return _("Government of %(place)s") % {"place": place.name} if is_office else ""
+
+
 def _is_of_government(institution: Institution, place: Jurisdiction) -> bool:
     """Neither a congress, a court nor a state's municipality is."""
     own = ("", Branch.EXECUTIVE, Branch.MUNICIPAL if place.level == Level.MUNICIPALITY else "")

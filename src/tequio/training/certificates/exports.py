@@ -18,7 +18,7 @@ from django.utils.translation import gettext as _
 from tequio.kit.days import spell_day
 from tequio.kit.text import fold
 from tequio.paper.diploma import Diploma, write_diploma
-from tequio.people.queries import make_letterhead
+from tequio.people.queries import make_letterhead, name_government
 from tequio.training.certificates.models import Certificate
 from tequio.training.certificates.queries import read_signers
 from tequio.training.vocab import Activity
@@ -34,16 +34,18 @@ def _build_sheet(certificate: Certificate) -> Diploma:
     says, met = json.loads(certificate.issued_in.document), certificate.workshop.gathering
     on, issued_on = (spell_day(date.fromisoformat(says[name])) for name in ("on", "issued_on"))
     form = settings.BASE_URL + reverse("training:verify", args=[met.jurisdiction.slug])
+    lasted = _("%(day)s · Duration: %(hours)s hours") if float(says["hours"]) != 1 else _("%(day)s · Duration: 1 hour")
     return Diploma(
         authority=says["authority"],
         letterhead=make_letterhead(met.jurisdiction, institution=met.answerer),
+        government=name_government(met.jurisdiction, met.answerer),
         signers=read_signers(says),
         title=_("Certificate of attendance"),
         lead=_("Awarded to"),
         holder="",
         reason=_say_reason(Activity(certificate.workshop.activity), says["title"]),
         matter=says["title"],
-        details=_("%(day)s · Duration: %(hours)s h") % {"day": on, "hours": says["hours"]},
+        details=lasted % {"day": on, "hours": says["hours"]},
         place_and_day=_("%(place)s, %(day)s") % {"place": says["place"], "day": issued_on},
         verify=_("Verify it with this code at %(address)s") % {"address": form.partition("://")[2]},
         address="",

@@ -110,9 +110,9 @@ def test_a_sheet_says_what_was_signed_and_the_last_correction_holds(db, at, sett
     own, other, *_rest = actions.issue_certificates(workshop=world.classroom, actor=world.coordination, at=at + DAY)
     sheet = exports.write_certificate(own)
     assert (sheet.authority, sheet.matter, sheet.dated) == ("Secretaría de Cultura", str(world.classroom), "2023-06-13")
-    assert sheet.reason == "por su participación en el taller"
+    assert (sheet.government, sheet.reason) == ("Gobierno de Nuevo León", "por su participación en el taller")
     assert (sheet.details, sheet.place_and_day) == (
-        "12 de junio de 2023 · Duración: 2 h",
+        "12 de junio de 2023 · Duración: 2 horas",
         "Nuevo León, a 13 de junio de 2023",
     )
     for name in ("Zutana", "Perengana"):
