@@ -334,6 +334,8 @@ class Case:
         moved = _find_latest(*(one.end for one in self.parts if not one.is_finished))
         if moved and moved.last > due.last and moved.last >= self.on:
             return _("it was due %(when)s, and is now due %(then)s") % (said | {"then": say_when(moved)})
+        if self.code == Outcome.CLAIMED and self._is_past:  # nobody is late: its verification is awaited
+            return _("its term ended %(when)s") % said
         return (_("it was due %(when)s") if self._is_past or self.until else _("it is due %(when)s")) % said
 
     def _say_how_far(self) -> str:

@@ -51,16 +51,16 @@ SAID = [
     ),
     (
         case(KEPT, CLAIM, end=PAST),
-        "Se reporta como terminado; falta verificarlo. Debía terminar en diciembre de 2020; "
+        "Se reporta como terminado; falta verificarlo. Su plazo concluyó en diciembre de 2020; "
         "1 de 2 pasos está verificado y 1 espera verificación.",
-        "It is reported as finished; it has yet to be verified. It was due in December 2020; "
+        "It is reported as finished; it has yet to be verified. Its term ended in December 2020; "
         "1 of 2 milestones is verified and 1 awaits verification.",
     ),
     (
         case(CLAIM, CLAIM, end=PAST, until=TODAY),
-        "Se reporta como terminado; falta verificarlo. Debía terminar en diciembre de 2020; "
+        "Se reporta como terminado; falta verificarlo. Su plazo concluyó en diciembre de 2020; "
         "en este sitio no se ha verificado ninguno de sus pasos.",
-        "It is reported as finished; it has yet to be verified. It was due in December 2020; "
+        "It is reported as finished; it has yet to be verified. Its term ended in December 2020; "
         "none of its milestones has been verified on this site.",
     ),
     (
