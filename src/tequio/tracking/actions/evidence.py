@@ -169,8 +169,8 @@ def undo_review(*, evidence: Evidence, reason: str, actor: Actor, at: datetime) 
 
 
 @transaction.atomic
-def withdraw_evidence(*, evidence: Evidence, actor: Actor, at: datetime) -> None:
-    """Take back a piece that nobody has reviewed yet, and with it a claim that it held up."""
+def withdraw_evidence(*, evidence: Evidence, actor: Actor, at: datetime) -> bool:
+    """Take back a piece that nobody has reviewed yet, and with it a claim that it held up; tell whether one fell."""
     milestone = _telling.lock_milestone(evidence.milestone)
     evidence = _lock_piece(evidence, milestone)
     require(policies.can_withdraw_evidence(actor, evidence))
@@ -188,6 +188,7 @@ def withdraw_evidence(*, evidence: Evidence, actor: Actor, at: datetime) -> None
         evidence=evidence.proofs,
     )
     record(fact, actor=actor, at=at)
+    return taken
 
 
 @transaction.atomic

@@ -195,4 +195,5 @@ def _check_evidence(milestone: Milestone) -> None:
     if missing == (queries.ANY_KIND,):
         raise Refused("status", _("Hand in at least one item of evidence first: nothing is finished without it."))
     kinds = ", ".join(str(EvidenceKind(kind).label) for kind in missing)
-    raise Refused("status", _("Hand in first what was announced and is missing: %(kinds)s.") % {"kinds": kinds})
+    said = _("Hand in first what was announced and is missing: %(kinds)s.") % {"kinds": kinds}
+    raise Refused("status", f"{said} " + _("Attach its file or its link, and choose that kind for it."))

@@ -82,6 +82,19 @@ def test_its_button_says_so_in_spanish_and_asks_first(world, client_of, at) -> N
     assert again.state == "submitted"
 
 
+def test_whoever_withdraws_a_piece_is_told_if_its_milestone_is_open_again(world, client_of, at) -> None:
+    leaf, client = worlds.milestone(world.lab, "Convenios"), client_of(world.liaison)
+    pieces = [worlds.hand_in(leaf, world.liaison, at, kind="agreement", title=name) for name in ("Uno", "Dos")]
+    actions.report_status(milestone=leaf, status="finished", actor=world.liaison, at=at)
+    urls = [
+        reverse("tracking:withdraw_evidence", args=["nl", leaf.public_id, leaf.slug, one.public_id]) for one in pieces
+    ]
+
+    pages = [client.post(url, follow=True, headers={"accept-language": "es-mx"}).text for url in urls]
+
+    assert ["ya no cuenta como finalizado" in one for one in pages] == [False, True]
+
+
 def test_it_is_handed_in_again_as_it_was_with_the_claim_that_fell(world, client_of, at) -> None:
     leaf, day = worlds.milestone(world.lab, "Convenios"), world.lab.plan.jurisdiction.day_of(at) - timedelta(days=2)
     piece = worlds.hand_in(leaf, world.liaison, at, kind="agreement", title="Convenio firmado")

@@ -182,15 +182,17 @@ def withdraw(request: Request, public_id: str, slug: str, evidence_id: str) -> H
     back = Link(str(found), found.get_absolute_url() + "#evidence")
     if request.method == "POST":
         with showing_refusals(request):
-            actions.withdraw_evidence(evidence=piece, actor=request.actor, at=clock.now())
+            if actions.withdraw_evidence(evidence=piece, actor=request.actor, at=clock.now()):
+                messages.warning(request, _("Without this evidence the milestone no longer counts as finished."))
             messages.success(request, _("The evidence was withdrawn. The record still shows that it was handed in."))
         return redirect(back.url)
     require(policies.can_withdraw_evidence(request.actor, piece))
+    named = f" ({piece.file.name})" if piece.file else ""
     return page(
         request,
         "web/form.html",
         form=RefusableForm(None),
-        title=_("Withdraw the evidence “%(title)s”?") % {"title": piece.title},
+        title=_("Withdraw the evidence “%(title)s”?") % {"title": piece.title} + named,
         lede=_(
             "Nobody will review it, and a report of “finished” that depends on it no longer counts. "
             "The public record will say that it was withdrawn. Afterwards you can hand it in again as it was, "
