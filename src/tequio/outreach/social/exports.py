@@ -101,7 +101,7 @@ def _lay_network(network: Mapping[str, Any]) -> Iterator[Block]:
     counted, figure = str(_("What is counted")), str(_("Figure"))
     yield Heading(str(network["name"]))
     rows = [(_name_row(one), one["shown"], _say_change(one), one["quoted"]) for one in network["totals"]]
-    yield table((counted, figure, str(_("Variation")), str(_("What was written"))), rows, (3.6, 1.2, 2, 3.8))
+    yield table((counted, figure, str(_("Variation")), str(_("As its source writes it"))), rows, (3.6, 1.2, 2, 3.8))
     for chart in network["charts"]:
         if chart["part"] != Part.WHOLE:
             yield from (Heading(chart["caption"], 2), Paragraph(chart["note"], "note"))

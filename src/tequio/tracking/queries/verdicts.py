@@ -55,6 +55,7 @@ class Verdict(Case):
     # Its parts by the keys of their milestones, and the keys that each party of a transversal one owes.
     by_milestone: Mapping[int, Step] = field(default_factory=dict, compare=False)
     shares: Mapping[Share, list[int]] = field(default_factory=dict, compare=False)
+    names_all: bool = False  # a signed paper leaves out nobody who answers
 
     def judge_again(self, steps: Mapping[int, Step], *, on: date, at: datetime | None = None) -> Verdict:
         """Return the answer for its steps as they stood on another day, without what others say of it today.
@@ -161,7 +162,8 @@ class Verdict(Case):
     @property
     def named(self) -> tuple[Link, ...]:
         """Those who answer, as many as a sentence holds."""
-        return self.answerers if sum(len(one.text) for one in self.answerers) <= ROOM else self.answerers[:1]
+        fit = self.names_all or sum(len(one.text) for one in self.answerers) <= ROOM
+        return self.answerers if fit else self.answerers[:1]
 
     @property
     def others(self) -> int:

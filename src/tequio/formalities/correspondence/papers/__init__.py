@@ -55,7 +55,10 @@ def build_stamped_copy(letter: Letter, *, is_whole: bool) -> Paper:
 
 
 def _write_paragraphs(letter: Letter, said: dict[str, str], *, is_whole: bool) -> list[Paragraph]:
-    """Return a letter below its number. Only one that was written here has a line to sign on."""
+    """Return a letter below its number. One that was written here has a line to sign on; a copy says who is who."""
+    if not letter.unit_id:
+        labels = {"addressee": _("Addressed to: %(addressee)s"), "sender": _("Sent by: %(sender)s")}
+        said = said | {name: label % said for name, label in labels.items() if said[name]}
     found = [
         Paragraph(_("Subject: %(subject)s") % said, "reference"),
         Paragraph(queries.write_dateline(letter, said["place"]), "reference"),

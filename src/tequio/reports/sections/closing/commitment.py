@@ -97,7 +97,7 @@ def tell_outcome(scope: Scope, commitment: Commitment) -> Iterator[Told]:
     at = noon_of(scope)
     verdict = tracking.verdicts_of([commitment], at=at)[commitment.pk]
     (tracks,) = tracking.tracks_of([commitment], jurisdiction=scope.place)
-    yield Paragraph(read_sentence(verdict))
+    yield Paragraph(read_sentence(replace(verdict, names_all=True)))
     if not (rows := tracking.leaves_of(commitment, at=at)):
         yield Gap(_("The commitment has no milestones."), write_address(commitment.get_absolute_url()))
         return

@@ -16,6 +16,7 @@ from django.utils.translation import ngettext
 from tequio.files.queries import Anybody
 from tequio.kit import urn
 from tequio.kit.actor import Actor
+from tequio.kit.articles import add_articles
 from tequio.kit.aspect import Aspect
 from tequio.kit.cache import is_empty
 from tequio.kit.prepared import prepared
@@ -233,7 +234,7 @@ def _contains_name(name: str, text: str) -> bool:
 
 
 def _question_text(question: Question, wording: Mapping[str, str], bindings: Mapping[str, str]) -> str:
-    return fill_placeholders(wording.get(question.code) or question.text, bindings)
+    return add_articles(fill_placeholders(wording.get(question.code) or question.text, bindings), *bindings.values())
 
 
 def resolve_formats(urns: Iterable[str]) -> dict[str, Resolved]:
