@@ -1,8 +1,8 @@
 """Running the migrations that a database lacks, with the new tables of each made at once (decision 0051).
 
 Django draws every model anew at each step, which takes minutes over a few rooms. A table that a migration makes has no
-rows yet, so only its last shape matters. A step that changes one table is shown that table and those that it points to.
-All other steps see every model. They run in the order in which they were written.
+rows yet, so only its last shape matters. A step that changes one table is shown that table and the keys that it points
+to. All other steps see every model. They run in the order in which they were written.
 """
 
 from __future__ import annotations
@@ -11,11 +11,21 @@ from collections.abc import Iterable
 
 from django.db import connection
 from django.db.backends.base.schema import BaseDatabaseSchemaEditor
-from django.db.migrations import AddConstraint, AddField, AddIndex, AlterField, CreateModel
+from django.db.migrations import (
+    AddConstraint,
+    AddField,
+    AddIndex,
+    AlterField,
+    CreateModel,
+    RemoveConstraint,
+    RemoveIndex,
+)
 from django.db.migrations.executor import MigrationExecutor
 from django.db.migrations.operations.base import Operation
-from django.db.migrations.state import ProjectState
+from django.db.migrations.state import ModelState, ProjectState
 from django.db.migrations.utils import resolve_relation
+
+Key = tuple[str, str]  # of a model: its app and its name
 
 
 class NewTables(Operation):
@@ -83,25 +93,35 @@ def _narrow_step(step: Operation) -> Operation:
     if isinstance(step, NewTables):
         return _Narrow(step, step.names)
     # Only to a unique column can another table point.
-    if isinstance(step, AddField | AddConstraint | AddIndex) or (
+    if isinstance(step, AddField | AddConstraint | AddIndex | RemoveConstraint | RemoveIndex) or (
         isinstance(step, AlterField) and not step.field.unique
     ):
         return _Narrow(step, [step.model_name.lower()])
     return step
 
 
-def _cut_state(state: ProjectState, wanted: list[tuple[str, str]]) -> ProjectState:
-    """Return a state of some models, and of all that these need."""
-    needed = set()
-    while wanted:
-        if (key := wanted.pop()) in state.models and key not in needed:
-            needed.add(key)
-            model = state.models[key]
-            ends = [
-                getattr(one.remote_field, end, None) for one in model.fields.values() for end in ("model", "through")
-            ]
-            wanted += [resolve_relation(one, *key) for one in (*ends, *model.bases) if isinstance(one, str)]
-    return ProjectState({key: one for key, one in state.models.items() if key in needed}, state.real_apps)
+def _cut_state(state: ProjectState, wanted: list[Key]) -> ProjectState:
+    """Return a state of some models, and of the keys of those that they point to."""
+    found = {key: state.models[key] for key in wanted if key in state.models}
+    waiting = list(found)
+    while waiting:
+        model = found[key := waiting.pop()]
+        relations = [one.remote_field for one in model.fields.values() if one.remote_field]
+        whole = [*model.bases, *(getattr(one, "through", None) for one in relations)]
+        for name in (one for one in (*whole, *(one.model for one in relations)) if isinstance(one, str)):
+            other = resolve_relation(name, *key)
+            known = state.models.get(other)
+            if known and found.get(other) is not known and (name in whole or other not in found):
+                found[other] = known if name in whole else _keep_keys(known)
+                waiting.append(other)
+    return ProjectState({key: found[key] for key in state.models if key in found}, state.real_apps)
+
+
+def _keep_keys(model: ModelState) -> ModelState:
+    """Return a model with only the columns to which another table can point."""
+    fields = [(name, one) for name, one in model.fields.items() if one.unique]
+    options = {name: value for name, value in model.options.items() if name in ("db_table", "proxy", "managed")}
+    return ModelState(model.app_label, model.name, fields, options, model.bases)
 
 
 def join_steps(steps: Iterable[Operation]) -> list[Operation]:
