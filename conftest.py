@@ -22,6 +22,7 @@ pytest_plugins = [
     "tests.same_sql",
     "tests.tiers",
     "tests.flush",
+    "tests.engines",
     "tests.races",
     "tests.browser",
     "tests.smtp",

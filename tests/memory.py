@@ -9,9 +9,14 @@ from __future__ import annotations
 
 import atexit
 import gc
+import os
 import sys
+import sysconfig
 
 import pytest
+
+# Python's other allocator, on huge pages. It is read when a process starts: only those that share the tests get it.
+ALLOCATOR = {"PYTHONMALLOC": "mimalloc", "MIMALLOC_ALLOW_LARGE_OS_PAGES": "1"}
 
 gc.disable()
 atexit.register(gc.unfreeze)  # some libraries complain of whatever is still there when Python ends
@@ -24,6 +29,19 @@ def pytest_cmdline_main(config: pytest.Config) -> int:
 
 
 pytest_cmdline_main.__code__ = pytest_cmdline_main.__code__.replace(co_stacksize=2**17)
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_xdist_setupnodes() -> None:
+    """Choose the allocator of the processes that start now."""
+    if sysconfig.get_config_var("WITH_MIMALLOC"):
+        os.environ.update(ALLOCATOR)
+
+
+def pytest_sessionstart() -> None:
+    """Let what a test starts use the usual allocator, as on a site."""
+    for name in ALLOCATOR if "PYTEST_XDIST_WORKER" in os.environ else ():
+        os.environ.pop(name, None)
 
 
 def pytest_collection_finish() -> None:

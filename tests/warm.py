@@ -9,11 +9,12 @@ from __future__ import annotations
 
 import atexit
 import gc
+import gzip
 import json
 import os
 import subprocess
 import sys
-from functools import cache
+from functools import cache, partial
 from importlib import import_module
 from tempfile import TemporaryDirectory, TemporaryFile
 from typing import IO, Any
@@ -86,6 +87,7 @@ def _read_all() -> None:
     from django.db import connections
     from django.db.migrations.loader import MigrationLoader
     from django.urls import reverse
+    from whitenoise.compress import Compressor
 
     from tequio.config import rooms
 
@@ -110,6 +112,7 @@ def _read_all() -> None:
     connections.__init__()
     settings._wrapped = empty
     PBKDF2PasswordHasher.iterations = 1  # how slowly a site does it is Django's to test
+    Compressor.compress_gzip = staticmethod(partial(gzip.compress, compresslevel=1, mtime=0))  # and WhiteNoise's
 
 
 def _run(*command: Any) -> None:

@@ -106,7 +106,8 @@ def test_a_site_that_outgrew_sqlite_moves_to_postgresql_by_its_backup(tmp_path: 
 
 @pytest.mark.one_database
 def test_a_backup_of_an_earlier_version_is_brought_up_to_this_one(tmp_path: Path, other: Installation) -> None:
-    other.run("manage", "migrate", "record", "0001")
+    # Going back over most of the history takes minutes. The backups of released versions: tests/released.
+    other.run("manage", "migrate", *(("record", "0001") if IS_SOAK else ("forum", "0013")))
     other.run("backup", str(tmp_path / "earlier.tar"))
 
     other.run("restore", "--force", str(tmp_path / "earlier.tar"))

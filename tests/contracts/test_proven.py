@@ -54,16 +54,10 @@ class Listed(NamedTuple):
     rows: list[Any]
 
 
-@pytest.fixture(scope="module")
-def opened() -> list[Shown]:
-    """Hold the pages that a test opened for the others."""
-    return []
-
-
 @pytest.fixture
-def public(standing: SimpleNamespace, opened: list[Shown]) -> list[Shown]:
+def public(standing: SimpleNamespace) -> list[Shown]:
     """The pages that everybody gets: not those of accounts, nor those at a secret address."""
-    opened[:] = opened or open_pages(standing, ["anonymous"])
+    opened = open_pages(standing, ["anonymous"])
     secret = {row["name"] for row in ROWS if "token=" in row["arguments"]}
     return [one for one in opened if ":" in one.name and one.name not in secret]
 
