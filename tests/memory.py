@@ -49,3 +49,11 @@ def pytest_collection_finish() -> None:
     gc.freeze()
     gc.set_threshold(20_000, 20, 20)
     gc.enable()
+
+
+@pytest.hookimpl(trylast=True)
+def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
+    """Do the same with what each file leaves alive: Tequio's worker makes a whole search after its jobs."""
+    if nextitem and nextitem.path != item.path:
+        gc.collect()
+        gc.freeze()
