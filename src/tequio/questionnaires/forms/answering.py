@@ -11,7 +11,6 @@ from django.utils.html import escape
 from django.utils.translation import gettext_lazy as _
 
 from tequio.files.vocab import CONSENT_FIELD
-from tequio.kit.articles import add_articles
 from tequio.kit.policy import Refused
 from tequio.questionnaires import checks, conditions, languages
 from tequio.questionnaires.forms.showing import Asked, Block, Guide, write_hints
@@ -128,8 +127,7 @@ class AnswerForm(PublicForm):
     def _say_question(self, question: Question) -> Said:
         reworded = self.wording.get(question.code)
         said = self.speaker.choose(reworded, "") if reworded else self.speaker.say(question, "text")
-        text = add_articles(fill_placeholders(said.text, self.bindings), self.bindings.get("institution", ""))
-        return Said(text, said.lang, said.is_lacking)
+        return Said(fill_placeholders(said.text, self.bindings), said.lang, said.is_lacking)
 
     def _question_fields(self, question: Question) -> Asked:
         fields = [self[name] for name in _build_names(question, self.takes_files)]

@@ -187,6 +187,10 @@ def withdraw(request: Request, public_id: str, slug: str, evidence_id: str) -> H
             messages.success(request, _("The evidence was withdrawn. The record still shows that it was handed in."))
         return redirect(back.url)
     require(policies.can_withdraw_evidence(request.actor, piece))
+    return _ask_to_withdraw(request, piece, back)
+
+
+def _ask_to_withdraw(request: Request, piece: Evidence, back: Link) -> HttpResponse:
     named = f" ({piece.file.name})" if piece.file else ""
     return page(
         request,
