@@ -5,6 +5,7 @@ from __future__ import annotations
 import json
 import re
 import sqlite3
+from collections import defaultdict
 from collections.abc import Iterable, Iterator
 from contextlib import closing, contextmanager, suppress
 from typing import Any
@@ -14,13 +15,11 @@ import psycopg
 from tests.cli.installation import Installation
 
 Ask = Any  # a connection that executes SQL
-_COLUMNS = (
-    "SELECT column_name, data_type, is_nullable, column_default FROM information_schema.columns WHERE table_name = %s"
-)
+_COLUMNS = "SELECT table_name, column_name, data_type, is_nullable, column_default FROM information_schema.columns"
 _AROUND = """
-    SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = %(table)s::regclass
-    UNION ALL SELECT indexdef FROM pg_indexes WHERE tablename = %(table)s::text
-    UNION ALL SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgrelid = %(table)s::regclass AND NOT tgisinternal
+    SELECT conrelid::regclass::text, pg_get_constraintdef(oid) FROM pg_constraint
+    UNION ALL SELECT tablename::text, indexdef FROM pg_indexes
+    UNION ALL SELECT tgrelid::regclass::text, pg_get_triggerdef(oid) FROM pg_trigger WHERE NOT tgisinternal
 """
 _CASTS = re.compile(r"::(?:character varying|\w+)(?:\[\])?|[()]")
 
@@ -47,17 +46,21 @@ def names(ask: Ask) -> list[str]:
 def tables(place: Installation) -> dict[str, set[Any]]:
     """Return each table with its columns, constraints, indexes and triggers, in no order."""
     with opened(place) as ask:
-        return {name: _shape(ask, name) for name in names(ask)}
+        if isinstance(ask, sqlite3.Connection):
+            return {name: _shape(ask, name) for name in names(ask)}
+        found: dict[str, set[Any]] = defaultdict(set)
+        for name, *column in ask.execute(_COLUMNS):
+            found[name].add(tuple(column))
+        # What came out of a dump is written with other casts and brackets, and is the same.
+        for name, said in ask.execute(_AROUND):
+            found[name].add(_CASTS.sub("", said))
+        return {name: found[name] for name in names(ask)}
 
 
-def _shape(ask: Ask, name: str) -> set[Any]:
-    if isinstance(ask, sqlite3.Connection):
-        around = ask.execute("SELECT sql FROM sqlite_master WHERE tbl_name = ? AND type <> 'table'", [name])
-        alike = (_spell_conditions(said or "") for (said,) in around)
-        return {*(row[1:] for row in ask.execute(f'PRAGMA table_info("{name}")')), *alike}
-    # What came out of a dump is written with other casts and brackets, and is the same.
-    around = (_CASTS.sub("", said) for (said,) in ask.execute(_AROUND, {"table": name}))
-    return {*ask.execute(_COLUMNS, [name]), *around}
+def _shape(ask: sqlite3.Connection, name: str) -> set[Any]:
+    around = ask.execute("SELECT sql FROM sqlite_master WHERE tbl_name = ? AND type <> 'table'", [name])
+    alike = (_spell_conditions(said or "") for (said,) in around)
+    return {*(row[1:] for row in ask.execute(f'PRAGMA table_info("{name}")')), *alike}
 
 
 def _spell_conditions(sql: str) -> str:
