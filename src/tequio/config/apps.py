@@ -1,7 +1,9 @@
 from functools import cache
+from typing import Any
 
 from django.apps import AppConfig, apps
 
+from tequio.config.counting import move_counters
 from tequio.config.languages import compiling
 
 
@@ -11,6 +13,10 @@ class TequioConfig(AppConfig):
     name = "tequio.config"
     label = "tequio"
     wires_at_start = True  # not for a command that states no fact and shows no page (decision 0027)
+
+    def __init__(self, *args: Any) -> None:
+        super().__init__(*args)
+        move_counters()  # before any model is imported
 
     def ready(self) -> None:
         # Migrating, backing up and restoring draw all models anew. Each foreign key then asks this of today's models,
