@@ -64,8 +64,7 @@ def django_db_modify_db_settings(django_db_modify_db_settings: None) -> None:
     from tequio.config.ops import building
 
     if (database := settings.DATABASES["default"])["ENGINE"].endswith("sqlite3"):
-        # In memory, and one connection's alone: with Django's shared cache each statement walks a list of all locks.
-        database["TEST"]["NAME"] = "file:tests?mode=memory"
+        database["TEST"]["NAME"] = None  # in memory, which pytest-django grants only to Django's own engine
     replay = Command.handle
 
     def handle(self: Command, *args: Any, **options: Any) -> None:
