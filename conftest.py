@@ -13,6 +13,7 @@ from unittest.mock import patch
 
 import pytest
 from django.conf import settings
+from django.db import connection
 from django.utils import translation
 
 from tequio.kit.stack import reserve_stack
@@ -70,6 +71,8 @@ def django_db_modify_db_settings(django_db_modify_db_settings: None) -> None:
     def handle(self: Command, *args: Any, **options: Any) -> None:
         building.build()
         replay(self, *args, **options)
+        if connection.vendor == "sqlite":  # in memory each read would note a lock, in a list that all statements walk
+            connection.connection.execute("PRAGMA read_uncommitted=ON")
 
     Command.handle = handle  # type: ignore[method-assign]
 

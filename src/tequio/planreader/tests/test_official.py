@@ -42,9 +42,14 @@ def write_plan(template: str) -> str:
 
 
 def read_plan(template: str = "form-21", **shown: object) -> Reading:
-    reading = read(write_plan(template).encode(), "plan.txt", guide=Guide(**shown))
+    reading = read(write_plan(template).encode(), "plan.txt", guide=Guide(**shown)) if shown else read_alone(template)
     assert unaccounted(reading) == ()
     return reading
+
+
+@cache
+def read_alone(template: str) -> Reading:
+    return read(write_plan(template).encode(), "plan.txt", guide=Guide())
 
 
 def list_words(thing: object) -> list[str]:
