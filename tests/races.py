@@ -32,7 +32,11 @@ def database_in_a_file(request: pytest.FixtureRequest) -> Iterator[None]:
         connection.connection.backup(copy)
         copy.execute("PRAGMA journal_mode=WAL")  # SQLite does not wait where several change the mode at once
     in_memory = connections["default"]
-    with patch.dict(connection.settings_dict, NAME=str(path)):  # every thread reads these
+    with (
+        # A late thread of the live server would take it for the file, and close it.
+        patch.object(in_memory, "is_in_memory_db", return_value=True),
+        patch.dict(connection.settings_dict, NAME=str(path)),  # every thread reads these
+    ):
         connections["default"] = connections.create_connection("default")
         connection.ensure_connection()
         yield
