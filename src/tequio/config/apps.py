@@ -3,7 +3,7 @@ from typing import Any
 
 from django.apps import AppConfig, apps
 
-from tequio.config.counting import move_counters
+from tequio.config.creation_counters import move_counters
 from tequio.config.languages import compiling
 
 

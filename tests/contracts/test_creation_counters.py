@@ -1,4 +1,4 @@
-"""`config/counting.py` changes where Django counts, and not what."""
+"""`config/creation_counters.py` changes where Django counts, and not what."""
 
 from django.db import models
 from django.db.models.manager import BaseManager
