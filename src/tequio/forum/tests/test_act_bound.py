@@ -16,15 +16,15 @@ from django.test import Client
 
 from tequio.forum.acts import actions
 from tequio.forum.acts.models import Act
-from tequio.forum.acts.papers import binding, package
+from tequio.forum.acts.papers import binding, package, pages, printing
 from tequio.forum.charter import actions as charters
 from tequio.forum.floor import actions as floor
 from tequio.forum.sessions import actions as sessions
 from tequio.forum.tests import worlds, worlds_acts, worlds_floor
 from tequio.kit import clock
 from tequio.paper import typeset
-from tequio.paper.writing import Paper, Paragraph
-from tequio.web.printouts import find_printout
+from tequio.paper.writing import Items, Paper, Paragraph
+from tequio.web.printouts import Printout, find_printout
 from tests.archival import find_faults
 from tests.scenarios.facts import read_text
 
@@ -92,6 +92,15 @@ def test_a_public_page_is_kept_under_its_hash_whatever_becomes_of_it(world: Any)
 
     assert "2 suplentes" not in read_text(binding.bind_act(act))
     assert not [name for name, _file in package.lay_out_package(act) if name.startswith("anexos/")]
+
+
+@pytest.mark.parametrize(("is_numbered", "tag"), [(False, "ul"), (True, "ol")])
+def test_a_kept_page_has_its_lists_for_a_browser_too(is_numbered: bool, tag: str) -> None:
+    kept = pages.write_page(Printout("Bases", "/bases/", (Items(("Pozos", "<Presas>"), is_numbered=is_numbered),)))
+
+    shown = printing.write_html({"language": "es-mx"} | kept.document).decode()
+
+    assert f"<{tag}><li>Pozos</li><li>&lt;Presas&gt;</li></{tag}>" in shown
 
 
 def test_the_same_path_on_another_site_is_no_page_of_ours(world: Any) -> None:
