@@ -147,8 +147,7 @@ def standing_of(entry: int) -> Standing:
 
 def newest_of(subjects: Iterable[str]) -> dict[str, Newest]:
     """Return the newest entry of each subject that has one, and how far it has come; three queries."""
-    rows = _select_heads(sorted(set(subjects)))
-    if not rows:
+    if not (asked := sorted(set(subjects))) or not (rows := _select_heads(asked)):
         return {}
     standing = standings({idx for *_said, idx in rows if idx is not None})
     return {
