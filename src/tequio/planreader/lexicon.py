@@ -226,7 +226,7 @@ def code_within(words: Mapping[str, str], flat_text: str) -> str | None:
     """Return the code of the words that a cell starts with: cells carry stray signs at their end."""
     plain = " ".join(flat_text.split()).strip(" .;:·•-*")
     for known, code in words.items():
-        if re.match(rf"{re.escape(known)}(?![a-z])|{re.escape(known)}$", plain):
+        if plain.startswith(known) and not "a" <= plain[len(known) : len(known) + 1] <= "z":
             return code
     return None
 

@@ -120,5 +120,6 @@ def comparable_text(said: Quote | None) -> str:
 
 def _single_spaces(text: str) -> str:
     """Return text with single spaces, and without the control characters that no database keeps."""
-    visible = "".join(" " if unicodedata.category(char) in ("Cc", "Cs") else char for char in text)
-    return " ".join(visible.split())
+    if not text.isprintable():
+        text = "".join(" " if unicodedata.category(char) in ("Cc", "Cs") else char for char in text)
+    return " ".join(text.split())
