@@ -8,15 +8,17 @@ that a call on the border costs two system calls, each time.
 from __future__ import annotations
 
 import atexit
+import fcntl
 import gc
 import os
 import sys
-import sysconfig
+from collections.abc import Generator, Iterator
+from typing import Any
+from unittest.mock import patch
 
 import pytest
 
-# Python's other allocator, on huge pages. It is read when a process starts: only those that share the tests get it.
-ALLOCATOR = {"PYTHONMALLOC": "mimalloc", "MIMALLOC_ALLOW_LARGE_OS_PAGES": "1"}
+from tests.warm import ALLOCATORS
 
 gc.disable()
 atexit.register(gc.unfreeze)  # some libraries complain of whatever is still there when Python ends
@@ -33,15 +35,31 @@ pytest_cmdline_main.__code__ = pytest_cmdline_main.__code__.replace(co_stacksize
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_setupnodes() -> None:
-    """Choose the allocator of the processes that start now."""
-    if sysconfig.get_config_var("WITH_MIMALLOC"):
-        os.environ.update(ALLOCATOR)
+    """Choose the allocators of the processes that share the tests."""
+    os.environ.update(ALLOCATORS)
 
 
 def pytest_sessionstart() -> None:
-    """Let what a test starts use the usual allocator, as on a site."""
-    for name in ALLOCATOR if "PYTEST_XDIST_WORKER" in os.environ else ():
+    """Let what a test starts use the usual allocators, as on a site."""
+    for name in ALLOCATORS if "PYTEST_XDIST_WORKER" in os.environ else ():
         os.environ.pop(name, None)
+
+
+@pytest.fixture(scope="session", autouse=True)
+def memory_kept() -> Iterator[None]:
+    """Give no memory back after a job or a download: the next test would ask for it again."""
+    with patch("tequio.jobs.worker.release_memory"), patch("tequio.web.keeper.release_memory"):
+        yield
+
+
+@pytest.hookimpl(wrapper=True)
+def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, Any, Any]:
+    """Let one process rewrite the assertions of a file, while the others wait for its bytecode."""
+    if not isinstance(collector, pytest.Module):
+        return (yield)
+    with collector.path.open() as file:
+        fcntl.flock(file, fcntl.LOCK_EX)
+        return (yield)
 
 
 def pytest_collection_finish() -> None:
@@ -53,7 +71,7 @@ def pytest_collection_finish() -> None:
 
 @pytest.hookimpl(trylast=True)
 def pytest_runtest_teardown(item: pytest.Item, nextitem: pytest.Item | None) -> None:
-    """Do the same with what each file leaves alive: Tequio's worker makes a whole search after its jobs."""
+    """Do the same with what each file leaves alive."""
     if nextitem and nextitem.path != item.path:
         gc.collect()
         gc.freeze()

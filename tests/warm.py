@@ -14,6 +14,7 @@ import json
 import os
 import subprocess
 import sys
+import sysconfig
 from functools import cache, partial
 from importlib import import_module
 from tempfile import TemporaryDirectory, TemporaryFile
@@ -24,6 +25,11 @@ READ = """
     snowballstemmer sqlparse typer tequio.config.demo tequio.config.ops.backup tequio.config.ops.migrating
     tequio.config.ops.restore tequio.config.urls tequio.tables.assessment tequio.tables.loading tequio.tlog.witness_cli
 """
+# Both allocators, on huge pages and slow to give memory back. A process reads this when it starts.
+_GLIBC = {"hugetlb": 1, "top_pad": 64 << 20, "mmap_threshold": 32 << 20, "trim_threshold": 256 << 20}
+ALLOCATORS = {"GLIBC_TUNABLES": ":".join(f"glibc.malloc.{name}={value}" for name, value in _GLIBC.items())}
+if sysconfig.get_config_var("WITH_MIMALLOC"):
+    ALLOCATORS |= {"PYTHONMALLOC": "mimalloc", "MIMALLOC_ALLOW_LARGE_OS_PAGES": "1"}
 
 
 def run(words: list[str], environment: dict[str, str], given: str = "") -> tuple[int, str, str]:
@@ -51,7 +57,7 @@ def _nursery() -> subprocess.Popen[str]:
     """Start it once for each process of tests, and end it with that."""
     made = subprocess.Popen(
         [sys.executable, __file__],
-        env={**os.environ, "OPENBLAS_NUM_THREADS": "1"},
+        env={**os.environ, **ALLOCATORS, "OPENBLAS_NUM_THREADS": "1"},
         stdin=subprocess.PIPE,
         stdout=subprocess.PIPE,
         text=True,
