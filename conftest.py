@@ -30,6 +30,11 @@ pytest_plugins = [
     "tests.installation",
     "tests.standing",
 ]
+# They read the same pages, which a process asks for once.
+CRAWLS = """
+    contracts/test_hurry.py contracts/test_looks.py contracts/test_markup.py contracts/test_proven.py
+    contracts/test_screened.py contracts/test_sharing.py figures/test_figures.py
+"""
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -44,11 +49,14 @@ def pytest_configure(config: pytest.Config) -> None:
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """Begin with the tests that share what is slow to build: one process takes the first, and all divide the last."""
-    dear = [config.rootpath / "tests" / name for name in ("released", "interop", "cli")]
+    names = "released", "interop", "cli", "scenarios/test_one_person.py", "scenarios/test_real_places.py"
+    dear = {config.rootpath / "tests" / name: place for place, name in enumerate(names)}
+    crawls = {config.rootpath / "tests" / name for name in CRAWLS.split()}
 
     def rank(item: pytest.Item) -> int:
         is_apart = "django_db_setup" not in item.fixturenames and not item.get_closest_marker("django_db")
-        return dear.index(item.path.parent) if is_apart and item.path.parent in dear else len(dear)
+        usual = len(dear) + (item.path not in crawls)
+        return dear.get(item.path, dear.get(item.path.parent, usual)) if is_apart else usual
 
     for item in items:
         item.setup, item.runtest = reserve_stack(item.setup), reserve_stack(item.runtest)

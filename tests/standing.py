@@ -6,6 +6,7 @@ from collections.abc import Iterator
 from datetime import UTC, datetime
 from types import SimpleNamespace
 from typing import Any
+from unittest.mock import patch
 
 import pytest
 from django.db import connection, transaction
@@ -32,3 +33,10 @@ def standing(
         connection.check_constraints()  # PostgreSQL would look at all of it again after each test
         yield built
         transaction.set_rollback(True)
+
+
+@pytest.fixture(scope="module")
+def no_contexts() -> Iterator[None]:
+    """Let the test client keep no copy of each template's context: for a file that reads thousands of pages as text."""
+    with patch("django.test.utils.template_rendered", SimpleNamespace(send=lambda **_said: None)):
+        yield

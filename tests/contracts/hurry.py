@@ -8,9 +8,9 @@ from __future__ import annotations
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from datetime import timedelta
-from functools import cached_property
+from functools import cache, cached_property
 from types import SimpleNamespace
-from typing import Any
+from typing import Any, NamedTuple
 from urllib.parse import urlencode, urljoin, urlsplit
 
 from django.conf import settings
@@ -32,6 +32,7 @@ _OPTIONAL = "ancestor::*[position() < 5][(label | legend)/small = '(opcional)']"
 _SHOWN = "[not(ancestor-or-self::*[@hidden] or ancestor::template)]"
 _MOST_CHOICES = 8
 _MOST_ALIKE = 3
+_fetched: dict[str, Fetched] = {}
 
 
 def name_address(url: str) -> str:
@@ -57,6 +58,15 @@ def list_choices(box: Any, boxes: list[Any]) -> list[str]:
     if box.tag == "select":
         return [one for one in box.xpath(".//option[not(@disabled)]/@value") if one]
     return [one.get("value") for one in boxes if one.name == box.name] if box.get("type") == "radio" else []
+
+
+class Fetched(NamedTuple):
+    """What a request got; its text only if that is a page."""
+
+    status: int
+    text: str
+    path: str
+    is_indexed: bool
 
 
 @dataclass
@@ -168,19 +178,31 @@ class Walk:
     """The forms and links that were offered: by their kind, and then by the page that offers each."""
 
     world: SimpleNamespace
+    is_untouched: bool = False  # the world is as it was built: what a request got in any such walk, it gets again
     forms: dict[tuple[str, ...], dict[str, Form]] = field(default_factory=dict)
     links: dict[tuple[str, str, str], dict[str, str]] = field(default_factory=dict)
 
     def __post_init__(self) -> None:
-        self.clients = {role: Client(raise_request_exception=False) for role in ROLES}
-        self.keys = {role: session(user_of(self.world, role)) for role in ROLES}
+        self.client = Client(raise_request_exception=False)
+        self.sign_in = cache(lambda role: session(user_of(self.world, role)))
 
     def ask(self, role: str, url: str, sent: dict[str, Any] | None = None) -> Answer:
         """Open an address, or send a form to it, and undo whatever that did."""
-        client = self.clients[role]
+        got = self.fetch(role, url, sent)
+        return Answer(got.status, html.fromstring(got.text or "<p></p>"))
+
+    def fetch(self, role: str, url: str, sent: dict[str, Any] | None = None) -> Fetched:
+        """Do the same, and leave the page unread."""
+        known = _fetched if self.is_untouched else {}
+        if (request := repr((self.world.lab.public_id, role, url, sent and sorted(sent.items())))) not in known:
+            known[request] = self._request(role, url, sent)
+        return known[request]
+
+    def _request(self, role: str, url: str, sent: dict[str, Any] | None) -> Fetched:
+        client = self.client
         client.cookies.clear()
-        if self.keys[role]:
-            client.cookies[settings.SESSION_COOKIE_NAME] = self.keys[role]
+        if key := self.sign_in(role):
+            client.cookies[settings.SESSION_COOKIE_NAME] = key
         with transaction.atomic():
             response = client.get(url) if sent is None else client.post(url, sent)
             if sent is not None and response.status_code == 302 and name_address(response.url):
@@ -188,7 +210,8 @@ class Walk:
             text = b"".join(response)  # type: ignore[arg-type]
             transaction.set_rollback(True)
         is_page = response.get("Content-Type", "").startswith("text/html") and text.strip()
-        return Answer(response.status_code, html.fromstring(text.decode() if is_page else "<p></p>"))
+        path, is_indexed = response.wsgi_request.get_full_path(), "X-Robots-Tag" not in response.headers
+        return Fetched(response.status_code, text.decode() if is_page else "", path, is_indexed)
 
     def open_room(self, room: str) -> None:
         """Open the pages of a room, each as the first two roles that may, and note what they offer."""

@@ -5,14 +5,12 @@ from __future__ import annotations
 from collections.abc import Sequence
 from types import SimpleNamespace
 from typing import NamedTuple
+from urllib.parse import urlencode
 
-from django.conf import settings
-from django.db import transaction
-from django.test import Client
 from lxml import html
 
-from tests.contracts.test_pages import ROWS, asked, session
-from tests.contracts.world import user_of
+from tests.contracts.hurry import Walk
+from tests.contracts.test_pages import ROWS, asked
 
 
 class Shown(NamedTuple):
@@ -25,38 +23,21 @@ class Shown(NamedTuple):
 
     def read(self, path: str) -> list[str]:
         """Return what an XPath finds in its head."""
-        return [str(one) for one in html.fromstring(self.text).xpath(f"/html/head/{path}")]
-
-
-_opened: dict[tuple[str, str, int], Shown | None] = {}  # by world, role and line
+        return [str(one) for one in html.fromstring(self.text.partition("</head>")[0]).xpath(f"/html/head/{path}")]
 
 
 def open_pages(world: SimpleNamespace, roles: Sequence[str], app: str = "") -> list[Shown]:
     """Open each page, or each of one app, as the first of some roles that may. Call it before changing the world."""
-    clients = {role: Client() for role in roles}
-    for role, client in clients.items():
-        if key := session(user_of(world, role)):
-            client.cookies[settings.SESSION_COOKIE_NAME] = key
-    found = []
-    for number, row in enumerate(ROWS):
+    walk, found = Walk(world, is_untouched=True), []
+    for row in (one for one in ROWS if one["method"] == "GET" and (not app or one["name"].startswith(f"{app}:"))):
         role = next((one for one in roles if row[one] == "200"), None)
-        if role and row["method"] == "GET" and (not app or row["name"].startswith(f"{app}:")):
-            if (known := (world.lab.public_id, role, number)) not in _opened:
-                _opened[known] = _open_page(clients[role], row["name"], *asked(row, world), role=role)
-            found.append(_opened[known])
-    return [one for one in found if one]
-
-
-def _open_page(client: Client, name: str, path: str, sent: dict[str, str], *, role: str) -> Shown | None:
-    if not path.endswith("/"):
-        return None
-    with transaction.atomic():
-        response = client.get(path, sent)
-        text = b"".join(response)  # type: ignore[arg-type]
-        transaction.set_rollback(True)
-    assert response.status_code == 200, path
-    if not (response.headers["Content-Type"].startswith("text/html") and b"<html" in text):
-        return None
-    # The pages of accounts have no namespace; robots.txt keeps crawlers out of them.
-    is_public = role == "anonymous" and "X-Robots-Tag" not in response.headers and ":" in name
-    return Shown(name, response.wsgi_request.get_full_path(), text.decode(), is_public)
+        path, query = asked(row, world)
+        if not role or not path.endswith("/"):
+            continue
+        got = walk.fetch(role, f"{path}?{urlencode(query)}" if query else path)
+        assert got.status == 200, path
+        if "<html" in got.text:
+            # The pages of accounts have no namespace; robots.txt keeps crawlers out of them.
+            is_public = role == "anonymous" and got.is_indexed and ":" in row["name"]
+            found.append(Shown(row["name"], got.path, got.text, is_public))
+    return found

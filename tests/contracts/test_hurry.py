@@ -14,8 +14,10 @@ from __future__ import annotations
 import csv
 from collections.abc import Iterator
 from types import SimpleNamespace
+from unittest.mock import patch
 
 import pytest
+from django.core.cache.backends.locmem import LocMemCache
 
 from tests.contracts import rooms
 from tests.contracts.hurry import TYPED, Form, Walk, read_words
@@ -73,11 +75,19 @@ def judge_typing(walk: Walk, form: Form) -> Iterator[str]:
             yield f"{form} loses what was typed: {answer.list_errors()[:1]}"
 
 
+@pytest.fixture(scope="module")
+def readings_kept() -> Iterator[None]:
+    """Read a document once, as a site does."""
+    with patch("tequio.plans.queries.documents.caches", {"pages": LocMemCache("readings", {})}):
+        yield
+
+
 @pytest.mark.slow
 @pytest.mark.django_db
+@pytest.mark.usefixtures("no_contexts", "readings_kept")
 @pytest.mark.parametrize("room", TABLES)
 def test_whoever_is_in_a_hurry_is_not_misled(standing: SimpleNamespace, room: str) -> None:
-    walk = Walk(standing)
+    walk = Walk(standing, is_untouched=True)
     walk.open_room(room)
     found = {f"{link}: {to.status} {to.list_errors()}" for link, to in walk.follow_links() if to.status in REFUSED}
 

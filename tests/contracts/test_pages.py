@@ -93,7 +93,7 @@ def find_owners() -> dict[str, str]:
 
 
 @pytest.fixture(scope="module")
-def world(standing: SimpleNamespace) -> SimpleNamespace:
+def world(standing: SimpleNamespace, no_contexts: None) -> SimpleNamespace:
     """Sign everybody in once."""
     standing.sessions = {role: session(worlds.user_of(standing, role)) for role in worlds.ROLES}
     standing.peoples_words = leftovers.Written(leftovers.read_database())

@@ -29,7 +29,7 @@ from tests.contracts.world import user_of
 from tests.house.sources import nobody
 from tests.standing import AT
 
-pytestmark = [pytest.mark.slow, pytest.mark.one_database]
+pytestmark = [pytest.mark.slow, pytest.mark.one_database, pytest.mark.usefixtures("no_contexts")]
 
 ROLES = ("anonymous", "liaison", "coordination")
 DESK = "portal:desk"

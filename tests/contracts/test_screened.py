@@ -89,7 +89,7 @@ def judge_screening(walk: Walk, form: Form, screened: set[tuple[str, str]]) -> I
 @pytest.mark.parametrize("room", TABLES)
 def test_every_public_form_points_out_personal_data_and_masks_it(standing: SimpleNamespace, room: str) -> None:
     walk = Walk(standing)
-    forms = list_public_forms(walk, room)
+    forms = list_public_forms(Walk(standing, is_untouched=True), room)
     offered = {(form.name, name) for form in forms for name in list_boxes(form)}
     listed = [(row["name"], field) for row in UNSCREENED.get(room, ()) for field in row["fields"].split()]
     screened: set[tuple[str, str]] = set()

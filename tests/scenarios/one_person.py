@@ -60,6 +60,14 @@ Found = dict[str, list[str]]  # the codes of her words, by where they stand
 _WORD = re.compile(rf"{STEM}([a-z]{{3}})".encode(), re.IGNORECASE)
 ARK, EVERYTHING = "/nl/arca.zip", "/datos/todo.zip"
 SWEPT_WITHIN = timedelta(hours=25)
+_HANDLER = Client().handler  # it sets up its middleware once, as a server does: WhiteNoise reads every static file
+
+
+def open_browser() -> Client:
+    """Return a client that the site never saw."""
+    client = Client()
+    client.handler = _HANDLER
+    return client
 
 
 def find_codes(content: bytes) -> set[str]:
@@ -107,7 +115,7 @@ def search_answers(urls: list[str]) -> Found:
     """Search what a stranger gets. A page that is gone repeats the address that she asked for: that is not searched."""
     found = {}
     for url in urls:
-        got = Client().get(url, follow=True)
+        got = open_browser().get(url, follow=True)
         found[url] = got.getvalue() if got.status_code == 200 else got.content.replace(url.split("/")[-2].encode(), b"")
     return _keep_found(found)
 
@@ -115,7 +123,7 @@ def search_answers(urls: list[str]) -> Found:
 def search_index() -> list[str]:
     """Return the codes of the words for which the site's search has a result."""
     codes = [one.name_code(letter) for one in PLANTS for letter in (ALONE, SIGNED_IN)]
-    found = {one: Client().get("/buscar.json", {"q": spell_word(one)}).json() for one in codes}
+    found = {one: open_browser().get("/buscar.json", {"q": spell_word(one)}).json() for one in codes}
     return [code for code, said in found.items() if said["results"] and not said["instead"]]
 
 

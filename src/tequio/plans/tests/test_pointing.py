@@ -8,6 +8,7 @@ from typing import Any
 from unittest.mock import Mock
 
 import pytest
+from django.core.cache import caches
 from django.test import Client
 from django.urls import reverse
 
@@ -22,6 +23,12 @@ from tequio.plans.tests.published import LOOSE, STEPS, extract_plan, follow, mar
 
 pytestmark = pytest.mark.slow
 WATER, LIGHT, BUDGET = STEPS
+
+
+@pytest.fixture(autouse=True)
+def readings_kept(settings: Any) -> None:
+    """Remember what was read, as a site does."""
+    settings.CACHES = settings.CACHES | {"pages": {"BACKEND": "tequio.kit.cache.BoundedCache"}}
 
 
 @pytest.fixture
@@ -89,9 +96,9 @@ def test_each_paragraph_says_what_it_became(page: Any) -> None:
 
 
 def test_turning_pages_reads_nothing_again_and_a_change_reads_once(
-    client: Client, page: Any, settings: Any, monkeypatch: pytest.MonkeyPatch
+    client: Client, page: Any, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    settings.CACHES = settings.CACHES | {"pages": {"BACKEND": "tequio.kit.cache.BoundedCache"}}
+    caches["pages"].clear()
     monkeypatch.setattr(recognise, "read", read := Mock(wraps=recognise.read))
 
     page = mark(client, turn(client, turn(client, page, "4"), "3"), LIGHT, "Quitar")
