@@ -17,7 +17,7 @@ from typing import Any
 import duckdb
 
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables import checked, engine, quality
+from tequio.tables import checked, engine
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.masking import drop_text
@@ -33,6 +33,7 @@ from tequio.tables.store.diff import diff
 from tequio.tables.store.exporting import as_csv
 from tequio.tables.store.publishing import Version, publish
 from tequio.tables.store.roles import KEY, find_repeated_key, find_roles
+from tequio.tables.store.scores import tell_quality, tell_scores
 from tequio.tables.store.screening import Screened
 from tequio.tables.store.summary import summarise_columns
 
@@ -134,7 +135,7 @@ def prepare_version(
         hashes = finishing.result()  # here a full disk still becomes a refusal
     report |= _tell_findings(findings, screened, version.findings)
     report |= {"preview": preview, "changes": changes, "changed": examples}
-    told = _tell_quality(screened, version, decided, len(held.table.columns))
+    told = tell_quality(screened, version, decided, len(held.table.columns))
     return Prepared(into, version.id, source, version.rows, hashes, columns, told, changes, report)
 
 
@@ -170,7 +171,7 @@ def _tell_findings(first: Sequence[Finding], screened: Screened, last: Sequence[
     more = [replace(one, examples=()) for one in again if (one.code, one.column) not in known]
     lost = [one.as_loss() if one.severity is Severity.WARNING else one for one in screened.findings]
     findings = [mending.tell_privately(one) for one in (*first, *more, *lost, *last)]
-    return {"findings": findings, "scores": _tell_scores(screened)}
+    return {"findings": findings, "scores": tell_scores(screened)}
 
 
 def _tell_screening(held: checked.Held, screened: Screened, decided: Decisions) -> dict[str, Any]:
@@ -237,31 +238,6 @@ def _tell_columns(version: Version, opened: engine.Readable) -> list[dict[str, A
         | {"role": roles.get(one.name, ""), "summary": summaries[one.name]}
         for one in version.columns
     ]
-
-
-def _tell_scores(screened: Screened, unread: int = 0) -> list[dict[str, Any]]:
-    """Tell the four families; in a version, the cells that could not be read have no value."""
-    scores = [
-        replace(one, good=one.good - unread) if one.family is quality.Family.CONTEXTUAL else one
-        for one in quality.scores(screened.found)
-    ]
-    return [
-        {"family": str(one.family), "good": one.good, "all": one.all, "points": one.points}
-        | {"text": mending.say_in_both(one)}
-        for one in scores
-    ]
-
-
-def _tell_quality(screened: Screened, version: Version, decided: Decisions, delivered: int) -> dict[str, Any]:
-    found = (*screened.found.findings, *screened.findings, *version.findings)
-    findings = [mending.tell_publicly(one) for one in found if not one.code.startswith("personal-")]
-    told: dict[str, Any] = {"findings": findings[: mending.MOST_FINDINGS]}
-    told["scores"] = _tell_scores(screened, version.unread)
-    if screened.is_treated:
-        left = decided.by or screened.table.columns
-        coarser = [one.column for one in decided.columns if one.column in left and one.do is not Do.KEEP]
-        told["treatment"] = {"dropped": delivered - len(left), "coarser": coarser, "counts": bool(decided.by)}
-    return told
 
 
 def compare_versions(before: Path, after: Path, key: Sequence[str]) -> tuple[dict[str, Any], list[dict[str, Any]]]:
