@@ -105,6 +105,7 @@ class Role(models.TextChoices):
     GEOMETRY = "geometry", _("Shape on the map")
     STATE = "inegi-state", _("INEGI's key of a state")
     MUNICIPALITY = "inegi-municipality", _("INEGI's key of a municipality")
+    TOTAL = "total", _("It marks the rows that are totals")  # by its name and type: nobody gives or takes it
 
 
 # A version has a map if its columns have all roles of one of these.

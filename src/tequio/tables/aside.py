@@ -6,14 +6,14 @@ What they are is told by reading/body.py; here the rows are found for it, in one
 from __future__ import annotations
 
 import bisect
-from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass
 
 import duckdb
 
 from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables.engine import quote_name, quote_text
+from tequio.tables.engine import list_numbers, quote_name, quote_text
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.reading import ending
 from tequio.tables.reading.body import END, Body
@@ -114,7 +114,7 @@ class Held:
             for where in (lone, " OR ".join(starts))
             for (rowid,) in self.connection.execute(f"SELECT rowid FROM data WHERE {where} LIMIT {most}").fetchall()
         }
-        rows = self._rows_where(f"rowid IN (SELECT {_unnest(found)})") if found else []
+        rows = self._rows_where(f"rowid IN (SELECT {list_numbers(found)})") if found else []
         comments = [row for row in self.long if (row[1][0] or "").startswith("#")]
         return sorted([*rows, *comments], key=lambda row: row[0])
 
@@ -123,7 +123,7 @@ class Held:
         name = quote_name(self.columns[column])
         asked = f"SELECT min(rowid) FROM data WHERE {name} >= 'A' GROUP BY {name} ORDER BY 1 LIMIT {most}"
         ids = [rowid for (rowid,) in self.connection.execute(asked).fetchall()]
-        return sorted(self._rows_where(f"rowid IN (SELECT {_unnest(ids)})"), key=lambda row: row[0]) if ids else []
+        return sorted(self._rows_where(f"rowid IN (SELECT {list_numbers(ids)})"), key=lambda row: row[0]) if ids else []
 
     def add_up(self, column: int, point: str, without: Collection[int]) -> tuple[float, float, float]:
         """Return the greatest number of a column, their sum, and that of the rows whose first cell is filled."""
@@ -144,7 +144,7 @@ class Held:
         return (
             f"SELECT try_cast(replace({digits}, ',', '.') AS DOUBLE) AS amount, "
             f"trim({quote_name(self.columns[0])}) <> '' AS is_keyed "
-            f"FROM data WHERE rowid NOT IN (SELECT {_unnest(ids)})"
+            f"FROM data WHERE rowid NOT IN (SELECT {list_numbers(ids)})"
         )
 
     def list_findings(self, body: Body) -> list[Finding]:
@@ -163,7 +163,7 @@ class Held:
     def where_aside(self, body: Body) -> str:
         """Return the condition that holds of the rows of `data` that are no data; "" if there are none."""
         ids = [self._rowid(number) for number in body.numbers - set(dict(self.long))]
-        wheres = [f"rowid IN (SELECT {_unnest(ids)})"] if ids else []
+        wheres = [f"rowid IN (SELECT {list_numbers(ids)})"] if ids else []
         if body.second != END:
             wheres.append(f"rowid >= {self._rowid(body.second)}")
         return " OR ".join(wheres)
@@ -176,7 +176,8 @@ class Held:
         return (
             f"SELECT {self.first} + place + passed, cells "
             f"FROM (SELECT rowid AS place, [{cells}] AS cells FROM data WHERE {where}) "
-            f"ASOF JOIN (SELECT {_unnest(steps)} AS step, {_unnest(steps.values())} AS passed) ON place >= step"
+            f"ASOF JOIN (SELECT {list_numbers(steps)} AS step, {list_numbers(steps.values())} AS passed) "
+            "ON place >= step"
         )
 
     def _rowid(self, number: int) -> int:
@@ -186,10 +187,6 @@ class Held:
     def _rows_where(self, where: str) -> list[Row]:
         found = self.connection.execute(f"SELECT rowid, * FROM data WHERE {where}").fetchall()
         return [(self.number(rowid), cells) for rowid, *cells in found]
-
-
-def _unnest(numbers: Iterable[int]) -> str:
-    return f"unnest('[{','.join(map(str, numbers))}]'::BIGINT[])"
 
 
 def _finding(code: str, says: Says, rows: Sequence[Row], count: int, **values: int) -> Finding:

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import errno
 import os
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -114,6 +114,11 @@ def block_bytes(width: int) -> int:
 def group_rows(width: int) -> int:
     """Return how many rows of a table of so many columns are stored together: whoever writes it holds a group."""
     return max(_VECTOR, _GROUP * _NARROW // max(width, _NARROW) // _VECTOR * _VECTOR)
+
+
+def list_numbers(numbers: Iterable[int]) -> str:
+    """Return whole numbers as an expression with a row for each: a text is parsed much faster than a list."""
+    return f"unnest('[{','.join(map(str, numbers))}]'::BIGINT[])"
 
 
 def quote_name(column: str) -> str:

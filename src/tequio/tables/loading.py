@@ -49,6 +49,7 @@ class Loaded:
     first: int
     gaps: list[int]
     findings: list[Finding] = field(default_factory=list)
+    totals: Sequence[int] = ()  # the rowids of the rows that are totals of others, and stay
 
     def number(self, rowid: int) -> int:
         """Return which row of the file a row of the table is."""
@@ -142,6 +143,7 @@ def _take_out(read: _Read, header: Sequence[str], margins: Margins, *, keeps_inn
         else body.judge(held, header, read.blank, set(margins.headings))
     )
     findings = held.list_findings(found)
+    made.totals = [held._rowid(number) for number, _cells in found.doubts.get("total-among-rows", ())]
     if where := held.where_aside(found):
         made.connection.execute(f"INSERT INTO aside {held.select_numbered(where)}; DELETE FROM data WHERE {where}")
         made.rows = _count_rows(made.connection)

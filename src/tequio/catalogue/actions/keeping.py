@@ -13,7 +13,7 @@ from tequio.catalogue.events.versions import VersionKept
 from tequio.catalogue.models import Column, Dataset, Distribution, Version
 from tequio.catalogue.policies.datasets import can_change_dataset
 from tequio.catalogue.queries.copies import database_path
-from tequio.catalogue.vocab import MEDIA_TYPES, Shape, Standing
+from tequio.catalogue.vocab import MEDIA_TYPES, Role, Shape, Standing
 from tequio.files import actions as files
 from tequio.kit.actor import Actor
 from tequio.kit.policy import require
@@ -60,5 +60,5 @@ def _inherit_words(dataset: Dataset, columns: Mapping[str, Column]) -> None:
     # The roles of a draft are mostly guesses. That a column has none stands until the table is mended.
     is_retyped = any(one.kind != columns[one.name].kind for one in public)
     for one in public:
-        if one.role or not is_retyped:
+        if (one.role or not is_retyped) and Role.TOTAL not in (one.role, columns[one.name].role):
             columns[one.name].role = one.role

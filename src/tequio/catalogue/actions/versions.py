@@ -178,7 +178,7 @@ def _follow_in_drafts(
 
 def _fill_column(column: Column, said: Mapping[str, str]) -> bool:
     """Give a column its words, tidy; tell whether any changed."""
-    before = [getattr(column, name) for name in COLUMN_WORDS]
+    before, role = [getattr(column, name) for name in COLUMN_WORDS], column.role
     for name in said.keys() & set(COLUMN_WORDS):
         words = tidy(said[name])
         if len(words) > (getattr(Column._meta.get_field(name), "max_length", None) or len(words)):
@@ -186,6 +186,6 @@ def _fill_column(column: Column, said: Mapping[str, str]) -> bool:
                 None, _("What you wrote about the column “%(name)s” is too long. Shorten it.") % {"name": column.name}
             )
         setattr(column, name, words)
-    if column.role not in ("", *Role.values):
+    if column.role not in ("", *Role.values) or (column.role == Role.TOTAL) != (role == Role.TOTAL):
         raise Refused(None, _("Choose what the column “%(name)s” is for.") % {"name": column.name})
     return before != [getattr(column, name) for name in COLUMN_WORDS]

@@ -22,7 +22,7 @@ class ColumnsForm(RefusableForm):
         super().__init__(data)
         self.columns = columns
         for column in columns:
-            for word, field in _ask_words().items():
+            for word, field in _ask_words(column).items():
                 field.initial, field.show_hidden_initial = getattr(column, word), True
                 self.fields[f"{word}-{column.position}"] = field
         if version.is_public:
@@ -47,7 +47,9 @@ class ColumnsForm(RefusableForm):
         return {"words": words, "reason": self.cleaned_data.get("reason", "")}
 
 
-def _ask_words() -> dict[str, forms.Field]:
+def _ask_words(column: Column) -> dict[str, forms.Field]:
+    roles = [("", _("Nothing special")), *Role.choices]
+    roles = [one for one in roles if (one[0] == Role.TOTAL) == (column.role == Role.TOTAL)]
     lines = forms.Textarea(attrs={"rows": 2})
     return {
         "title": forms.CharField(label=_("Title"), max_length=LONGEST_LINE, required=False),
@@ -55,7 +57,5 @@ def _ask_words() -> dict[str, forms.Field]:
             label=_("What it means"), max_length=_LONGEST_TEXT, required=False, widget=lines
         ),
         "unit": forms.CharField(label=_("Unit of measure"), max_length=_LONGEST_UNIT, required=False),
-        "role": forms.ChoiceField(
-            label=_("What it is for"), choices=[("", _("Nothing special")), *Role.choices], required=False
-        ),
+        "role": forms.ChoiceField(label=_("What it is for"), choices=roles, required=False),
     }

@@ -36,6 +36,7 @@ from tequio.tables.store.roles import KEY, find_repeated_key, find_roles
 from tequio.tables.store.scores import tell_quality, tell_scores
 from tequio.tables.store.screening import Screened
 from tequio.tables.store.summary import summarise_columns
+from tequio.tables.totals.marks import describe_mark, explain_mark, mark_totals
 
 _FEW_CELLS = 20_000
 _SORTING = Limits(held=96_000_000)  # with less, sorting long texts fails, and begins again with all that is allowed
@@ -114,14 +115,18 @@ def prepare_version(
         screening.refuse_named_people(held.table)
         decided = screening.select_decisions(held, asked.decisions, asked.seen)
         findings, faults = _review_table(held, decided)
-        screened = screening.treat_table(held, decided, asked.seen)
+        marked = held if decided.by else mark_totals(held)
+        screened = screening.treat_table(marked, decided, asked.seen)
         report = _tell_screening(held, screened, decided) | {"faults": faults, "sheets": list(sheets)}
         if screened.open or screened.problem:
             raise Undecided(report | _tell_findings(findings, screened, ()))
         tell("writing")
         source = "" if screened.is_treated else asked.source or files.hash_file(file)
-        version = publish(screened.table, screened.found, into, source=source)
+        version = publish(
+            screened.table, screened.found, into, source=source, descriptions=describe_mark(screened.found)
+        )
         opened = _open_version(version, held, stack)
+        version = replace(version, findings=(*version.findings, *explain_mark(opened, screened.found)))
         columns = _mark_years(_tell_columns(version, opened), decided)
         if not any(one["role"] == KEY for one in columns):
             repeated = find_repeated_key(opened, [one["name"] for one in columns])
@@ -135,7 +140,7 @@ def prepare_version(
         hashes = finishing.result()  # here a full disk still becomes a refusal
     report |= _tell_findings(findings, screened, version.findings)
     report |= {"preview": preview, "changes": changes, "changed": examples}
-    told = tell_quality(screened, version, decided, len(held.table.columns))
+    told = tell_quality(screened, version, decided, len(marked.table.columns))
     return Prepared(into, version.id, source, version.rows, hashes, columns, told, changes, report)
 
 
@@ -236,6 +241,7 @@ def _tell_columns(version: Version, opened: engine.Readable) -> list[dict[str, A
     return [
         {"name": one.name, "kind": str(one.kind), "type": one.type}
         | {"role": roles.get(one.name, ""), "summary": summaries[one.name]}
+        | ({"description": one.description} if one.description else {})
         for one in version.columns
     ]
 

@@ -10,8 +10,9 @@ from tequio.tables import engine
 from tequio.tables.finding import Finding, warning
 from tequio.tables.mexico import inegi
 from tequio.tables.mexico.shape import words
+from tequio.tables.totals.name import find_mark
 
-KEY = "key"
+KEY, TOTAL = "key", "total"
 _KEY_NAMES = r"^(id|folio|clave|cve|cvegeo|codigo|expediente)\b|\b(id|folio)$"
 _NEARLY = 0.05  # of the rows repeat the value of a column that was meant to tell them apart
 _DEGREES = "bool_and(coalesce(abs(TRY_CAST({cell} AS DOUBLE)) <= %d, false)) FILTER ({cell} IS NOT NULL)"
@@ -35,14 +36,17 @@ _SEXES = "bool_or(regexp_matches(lower(CAST({cell} AS VARCHAR)), '^(mujer|hombre
 
 
 def find_roles(database: engine.Readable, columns: Sequence[str]) -> dict[str, str]:
-    """Return the role of each column of a version that has an evident one."""
+    """Return the role of each column of a version that has an evident one. The keys of totals (01000) tell nothing."""
     roles: dict[str, str] = {}
     with engine.read_database(database) as connection:
+        parts = "data"
+        if mark := find_mark(one[:2] for one in connection.execute("DESCRIBE data").fetchall()):
+            roles[mark], parts = TOTAL, f"data WHERE {mark} IS NOT true"
         for role, called, proof in _ROLES:
             for name in (one for one in columns if one not in roles and re.search(called, words(one))):
                 asked = f"{proof} AND {_SEXES}" if role == "sex" and "sex" not in words(name) else proof
                 test = asked.replace("{cell}", engine.quote_name(name))
-                if connection.execute(f"SELECT {test} FROM data").fetchall()[0][0]:
+                if connection.execute(f"SELECT {test} FROM {'data' if role == KEY else parts}").fetchall()[0][0]:
                     roles[name] = role
                     break
     lone = {"latitude", "longitude"} if len({"latitude", "longitude"} & set(roles.values())) == 1 else set()
