@@ -12,6 +12,7 @@ from tequio.tables.engine import count_threads
 from tequio.tables.finding import Finding, Severity, error, note, warning
 from tequio.tables.guessing import Guessing
 from tequio.tables.kinds.reading import Kind, Reading
+from tequio.tables.kinds.unseen import spell_difference
 from tequio.tables.loading import Loaded
 from tequio.tables.masking import mask_findings
 from tequio.tables.mexico.lists import LISTS
@@ -138,7 +139,8 @@ def _column_findings(column: Column) -> list[Finding]:
     for group in column.spellings[:10]:
         says_same = _("Column “%(column)s”: one thing is written in several ways: %(ways)s")
         ways = " · ".join(group[:5])
-        found.append(warning("written-several-ways", says_same, count=len(group), column=column.name, ways=ways))
+        said = warning("written-several-ways", says_same, count=len(group), column=column.name, ways=ways)
+        found.append(said.with_hint(spell_difference(group)))
     if column.far and column.distinct >= _LEAST_NUMBERS and column.far <= _MOST_FAR * column.filled:
         says = ngettext(
             "Column “%(column)s”: 1 number is very far from the others. Look whether it is right.",

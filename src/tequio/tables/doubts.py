@@ -16,7 +16,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import weekdays
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.guessing import Guessing
-from tequio.tables.kinds import days, signs, words
+from tequio.tables.kinds import days, signs, unseen, words
 from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import SHORTENED, Kind, Reading
 from tequio.tables.kinds.written import Guess, Remark
@@ -42,6 +42,10 @@ _NOTES: Mapping[str, Says] = {
     ),
     "other-answers": _("Column “%(column)s” holds a few other answers beside yes and no. It stays text."),
     "unwrapped": _("Column “%(column)s”: cells are written as formulas to keep their zeros. Their text was taken."),
+    "apostrophes": _(
+        "Column “%(column)s”: cells begin with the apostrophe by which a spreadsheet keeps them as text. It was taken "
+        "off."
+    ),
     "zones-kept": _("Column “%(column)s”: not all of its times say how far from UTC they are. It stays text."),
 }
 _WARNINGS: Mapping[str, Says] = {
@@ -56,6 +60,10 @@ _WARNINGS: Mapping[str, Says] = {
     "mixed-marks": _(
         "Column “%(column)s”: some of its numbers have a point before their decimals and some a comma. It stays text. "
         "Write all of them in one way."
+    ),
+    "unclear-signs": _(
+        "Column “%(column)s”: some of its numbers have a mark that may or may not make them negative, as CR, 5- or "
+        "(1). It stays text. Write a minus before each negative number, and take the other marks off."
     ),
     "zeros-lost": ngettext(
         "Column “%(column)s”: 1 code has fewer than %(said)s digits, so its leading zero seems lost (1001 for 01001). "
@@ -83,13 +91,17 @@ _WARNINGS: Mapping[str, Says] = {
     ),
 }
 _LOSSES = ("digits-lost", "mixed-order")
+# The first and last days of databases and spreadsheets.
+_FIRST_DAYS = ("0001-01-01", "1753-01-01", "1899-12-30", "1899-12-31", "1900-01-01")
+_LAST_DAYS = ("2999-12-31", "9999-")
 
 
 def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: Sequence[Column]) -> list[Finding]:
     """Return the findings of the guesses, and of what a spreadsheet left in any column."""
     asking = _Asking(table, language)
     found = list(asking.errors(columns))
-    even = {one.name: str(one.shortest) for one in columns if one.shortest == one.longest}
+    found += [one for column in columns for one in (*asking.placeholders(column), *asking.hyphens(column))]
+    even = {one.name: str(one.shortest) for one in columns if one.shortest == one.longest and not one.reading.is_tidied}
     for name, guess in guessing.guesses.items():
         remarks = [one for one in guess.remarks if one.code != "zeros-lost" or even.get(name) != one.said]
         found += [_open_finding(name, one, guess.reading, guessing.times[name]) for one in sorted(guess.ambiguous)]
@@ -164,6 +176,9 @@ class _Asking:
         elif code == "words-kept":
             says = _("Column “%(column)s”: these words may stand for “no value”, and stay as they are: %(words)s")
             yield note("words-for-missing", says, column=column, words=said)
+        elif code == "unseen":
+            says = _("Column “%(column)s”: its cells were read as they are seen, without their invisible characters.")
+            yield note("unseen-characters", says, column=column).with_hint(unseen.spell_unseen(said))
         elif code == "zones":
             says = _("Column “%(column)s”: its times say their zone. All are given in UTC, without it.")
             is_same = said == "UTC"
@@ -190,13 +205,50 @@ class _Asking:
             yield note("words-for-missing", says, column=column, words=listed)
             return
         count, at = self._find(
-            column, f"{self.language.name(column)} IN ({', '.join(map(self.language.literal, said))})"
+            column, f"{self.language.cell(column)} IN ({', '.join(map(self.language.literal, said))})"
         )
         says = _(
             "Column “%(column)s”: cells that say different things all stay without a value: %(words)s. To tell them "
             "apart, give the reason a column of its own."
         )
         yield warning("missing-words-merged", says, count=count, column=column, at=at, words=listed).as_loss()
+
+    def hyphens(self, column: Column) -> Iterator[Finding]:
+        """Say where soft hyphens were taken out: they may be what is left of a minus that was copied from a PDF."""
+        if not column.reading.is_tidied and column.name not in self.language.odd:
+            return
+        count, at = self._find(column.name, f"contains({self.language.name(column.name)}, '{unseen.SOFT_HYPHEN}')")
+        says = _(
+            "Column “%(column)s”: soft hyphens, which only some programs show, were taken out of its cells. If they "
+            "stood for a minus or a hyphen, type that in their place."
+        )
+        if count:
+            yield warning("soft-hyphens", says, count=count, column=column.name, at=at).as_loss()
+
+    def placeholders(self, column: Column) -> Iterator[Finding]:
+        """Say which dates stand for none: those at the ends of a system's calendar, far from all the others."""
+        if column.reading.kind not in (Kind.DATE, Kind.DATETIME):
+            return
+        name, day = column.name, f"CAST({self.language.value(column.name)} AS DATE)"
+        tests = []
+        if any(re.fullmatch(days.DAY_NOUGHT, one) for one in column.reading.missing):
+            tests.append(self.language.matches(name, days.DAY_NOUGHT))
+        if (column.least or "").startswith(_FIRST_DAYS) or (column.most or "").startswith(_LAST_DAYS):
+            is_end = " OR ".join(f"prefix({day}::VARCHAR, '{one}')" for one in (*_FIRST_DAYS, *_LAST_DAYS))
+            ((year,),) = self.table.connection.execute(
+                f"SELECT min(year({day})) FROM data WHERE NOT ({is_end})"
+            ).fetchall()
+            if year is not None:  # a series may well begin with 1900
+                tests.append(f"({is_end}) AND year({day}) NOT BETWEEN {year - 10} AND 2998")
+        count, at = self._find(name, " OR ".join(tests)) if tests else (0, [])
+        says = ngettext(
+            "Column “%(column)s”: 1 date is what a system writes where it has none (as 9999-12-31 or 1899-12-30). If "
+            "it is no real date, leave its cell empty.",
+            "Column “%(column)s”: %(n)s dates are what a system writes where it has none (as 9999-12-31 or "
+            "1899-12-30). If they are no real dates, leave their cells empty.",
+        )
+        if count:
+            yield warning("placeholder-dates", says, count=count, column=name, at=at)
 
     def errors(self, columns: Sequence[Column]) -> Iterator[Finding]:
         """Say where a formula failed. “#” sorts before letters and digits: the least cell tells where to look."""
@@ -205,7 +257,7 @@ class _Asking:
         for one in columns:
             is_typed = any(map(words.is_error, one.reading.missing))
             if is_typed or (one.reading.kind is Kind.STRING and one.least is not None and one.least < "$"):
-                cell = self.language.name(one.name)
+                cell = self.language.cell(one.name)
                 where = f"CASE WHEN prefix({cell}, '#') THEN {self.language.matches(one.name, words.ERROR)} END"
                 count, at = self._find(one.name, where)
                 found |= {one.name: (count, at)} if count else {}

@@ -51,6 +51,7 @@ class Finding:
     column: str = ""
     examples: tuple[Example, ...] = ()
     is_loss: bool = False
+    hint: str = ""  # a second sentence, on what cannot be seen in the texts that it shows
 
     def as_loss(self) -> Finding:
         """Return the same finding, of something that the table lacks or may say otherwise than its file."""
@@ -58,7 +59,14 @@ class Finding:
 
     def say(self, tongue: Tongue = ENGLISH) -> str:
         """Return the sentence; `column` and `n` (the count) are among its values."""
-        return sentence(self.says, {"column": self.column, "n": self.count, **self.values}, tongue)
+        said = sentence(self.says, {"column": self.column, "n": self.count, **self.values}, tongue)
+        if not self.hint:
+            return said
+        return f"{said}{'' if said.endswith('.') else '.'} {sentence('%(hint)s', {'hint': self.hint}, tongue)}"
+
+    def with_hint(self, hint: str) -> Finding:
+        """Return the same finding, with a second sentence."""
+        return replace(self, hint=hint)
 
     def as_json(self, tongue: Tongue = ENGLISH) -> dict[str, Any]:
         """Return the finding for programs: the code and the severity are never translated."""

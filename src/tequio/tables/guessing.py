@@ -9,13 +9,14 @@ from __future__ import annotations
 from collections import Counter
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from itertools import islice
 
 from tequio.tables import weekdays
-from tequio.tables.kinds import days
-from tequio.tables.kinds.inference import LEAST, judge
+from tequio.tables.kinds import days, unseen
+from tequio.tables.kinds.inference import LEAST, is_of_keys, judge
 from tequio.tables.kinds.reading import Kind, Reading
 from tequio.tables.kinds.words import NULL
-from tequio.tables.kinds.written import LONGEST, Guess, Habits, Remark, as_text
+from tequio.tables.kinds.written import LONGEST, Guess, Habits, Remark, Written, as_text
 from tequio.tables.rules.checking import Checked
 from tequio.tables.rules.local import Local
 from tequio.tables.rules.rule import Readable, Rule
@@ -37,6 +38,8 @@ class Guessing:
         self.times = {name: Counter(filter(None, cells)) for name, cells in self.sample.items()}
         self.guesses = {name: judge(times, name=name) for name, times in self.times.items()}
         self.weekdays = [name for name, times in self.times.items() if weekdays.are_weekdays(times)]
+        if rows > sampled:
+            self._search_keys()
         self._settle()
 
     @property
@@ -89,6 +92,19 @@ class Guessing:
         times.update(new)
         return bool(new)
 
+    def _search_keys(self) -> None:
+        """Judge keys again with those outside the sample that hide something: no later pass verifies text."""
+        for name, one in self.guesses.items():
+            if one.reading.kind is not Kind.STRING or not is_of_keys(Written.from_counts(self._take_first(name))):
+                continue
+            cell = self.on.language({}).name(name)
+            is_odd = f"{cell} < '(' OR strlen({cell}) > length({cell})"
+            if self._add(name, self._find(name, f"(?s).*{unseen.UNSEEN}.*|{unseen.MARKED}", is_odd)):
+                self.guesses[name] = judge(self.times[name], name=name)
+
+    def _take_first(self, name: str) -> dict[str, int]:
+        return dict(islice(self.times[name].items(), _FIRST // 4))
+
     def _settle(self) -> None:
         """Decide what a column leaves open: by the rest of its rows, by a weekday beside it, by the other columns."""
         for name in [name for name, one in self.guesses.items() if "order" in one.ambiguous]:
@@ -100,12 +116,12 @@ class Guessing:
                 order = weekdays.order_shown(self.sample[name], [self.sample[other] for other in self.weekdays])
                 if order or habits.order:
                     self.guesses[name] = judge(self.times[name], name=name, habits=Habits(order=order or habits.order))
-            elif "marks" in one.ambiguous and habits.decimal:
+            elif habits.decimal and ("marks" in one.ambiguous or one.reading.group == habits.decimal):
                 self.guesses[name] = judge(self.times[name], name=name, habits=habits)
 
-    def _find(self, name: str, pattern: str) -> list[str]:
-        language = self.on.language({})
-        where = language.matches(name, pattern)
+    def _find(self, name: str, pattern: str, among: str = "true") -> list[str]:
+        language = self.on.language({name: self.guesses[name].reading})
+        where = f"CASE WHEN {among} THEN {language.matches(name, pattern)} END"
         return [
             cell for (cell,) in self.on.rows(f"SELECT {language.name(name)} FROM {self.on.table} WHERE {where} LIMIT 9")
         ]

@@ -25,6 +25,7 @@ from tequio.tables import engine
 from tequio.tables.aside import Held, blank_findings, long_findings, short_findings
 from tequio.tables.finding import Finding, note, warning
 from tequio.tables.holding import fill_table, hold_table
+from tequio.tables.kinds.unseen import look_of, spell_difference
 from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
@@ -170,7 +171,7 @@ def _drop_unused(made: Loaded, header: Sequence[str]) -> list[Finding]:
 
 
 def name_columns(header: Sequence[str]) -> tuple[list[str], list[Finding]]:
-    """Return a name for each column, each once whatever its capitals, and what had to be done for it."""
+    """Return a name for each column, each once however it looks, and what had to be done for it."""
     names: list[str] = []
     taken = {"rowid"}  # DuckDB's own name for the number of a row
     without, twice = [], []
@@ -180,12 +181,12 @@ def name_columns(header: Sequence[str]) -> tuple[list[str], list[Finding]]:
             without.append(place)
             name = f"columna_{place}"
         base, times = name, 1
-        while name.casefold() in taken:
+        while look_of(name).casefold() in taken:
             times += 1
             name = f"{base}_{times}"
         if times > 1:
             twice.append(name)
-        taken.add(name.casefold())
+        taken.add(look_of(name).casefold())
         names.append(name)
     findings = []
     if without:
@@ -197,7 +198,8 @@ def name_columns(header: Sequence[str]) -> tuple[list[str], list[Finding]]:
             "1 name stands over more than one column. The second is called %(names)s.",
             "%(n)s names of columns are repeated. The later ones are called %(names)s.",
         )
-        findings.append(warning("column-name-repeated", says, count=len(twice), names=", ".join(twice[:10])))
+        repeated = warning("column-name-repeated", says, count=len(twice), names=", ".join(twice[:10]))
+        findings.append(repeated.with_hint(spell_difference(filter(str.strip, header))))
     return names, findings
 
 

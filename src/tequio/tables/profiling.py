@@ -13,6 +13,7 @@ from dataclasses import dataclass, field
 from typing import Any
 
 from tequio.tables.kinds.reading import TEXT, Kind, Reading
+from tequio.tables.kinds.unseen import look_of
 from tequio.tables.kinds.words import fold_text
 from tequio.tables.rules.checking import Checked
 from tequio.tables.rules.engine import Engine
@@ -176,7 +177,7 @@ def _spellings(counted: Sequence[tuple[str, int]]) -> tuple[tuple[str, ...], ...
     """Group categories that a person would read as the same word, the commonest first."""
     groups: dict[str, list[str]] = {}
     for text, _count in counted:
-        groups.setdefault(" ".join(fold_text(text).split()), []).append(text)
+        groups.setdefault(fold_text(look_of(text)), []).append(text)
     return tuple(tuple(group) for key, group in groups.items() if len(group) > 1 and not key.isdecimal())
 
 

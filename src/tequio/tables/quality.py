@@ -87,6 +87,7 @@ _UNLIKE = (
     "mixed-currencies",
     "mixed-marks",
     "mixed-scales",
+    "unclear-signs",
     "mixed-order",
     "zeros-lost",
     "spaces-at-ends",

@@ -8,11 +8,12 @@ from django.utils.html import format_html_join
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.policies.datasets import can_change_dataset
 from tequio.catalogue.queries.datasets import has_rows, heads
-from tequio.catalogue.vocab import MAP_ROLES
+from tequio.catalogue.vocab import MAP_ROLES, choose_sentence
 
 register = template.Library()
 register.filter(has_rows)
 register.filter(can_change_dataset)
+register.filter(choose_sentence)
 
 
 @register.simple_tag(takes_context=True)

@@ -15,6 +15,13 @@ DAY_FIRST = r" *(1[3-9]|[23][0-9])[-/. ](0?[1-9]|1[0-2])[-/. ][0-9]{2}.*"
 MONTH_FIRST = r" *(0?[1-9]|1[0-2])[-/. ](1[3-9]|[23][0-9])[-/. ][0-9]{2}.*"
 OTHER_ORDER = {Order.DAY_FIRST: MONTH_FIRST, Order.MONTH_FIRST: DAY_FIRST}
 SERIAL = r"[1-6][0-9]{4}([.,][0-9]+)?"  # 1927 to 2091, as a spreadsheet counts days
+# What systems write in a column of days where there is none, and is no day itself. A spreadsheet's zero is 1900-01-00.
+DAY_NOUGHT = "(1900-01-00|0?0[-/]0?1[-/](19)?00|0?1/0?0/(19)?00)( .*)?"
+_NO_DAY = re.compile(
+    r"^ *(?:(?:([089])\1{3}[-/.]\1\1[-/.]\1\1|([089])\2[-/.]\2\2[-/.]\2\2(?:\2\2)?)(?:[ T][09:.]+)?"
+    rf"|{DAY_NOUGHT}|[ _]*/[ _]*/[ _]*) *$",
+    re.MULTILINE,
+)
 _DAY_ZERO = date(1899, 12, 30)
 _MANY_DAYS, _MANY_MONTHS = 25, 4  # that fall so by chance in fewer than one column of 4,000
 _PROBES, _MORE_PROBES = 3, 200  # cells of a shape that are read; and where they disagree
@@ -31,6 +38,12 @@ _ZONE_WORD = re.compile(r":.*[^a-z](?!utc|gmt|hrs|hora)[a-z]{3,4}\s*\Z", re.IGNO
 _SPAN = re.compile(r" (\d\d?:\d\d) ?-(\d\d:\d\d)\s*\Z")
 _YEAR = re.compile(r"[^:]*?\b([0-9]{4})\b")
 _TOO_FINE = re.compile(r":\d\d[.,]\d{6}0*[1-9]")
+
+
+def find_placeholders(written: Written) -> set[str]:
+    """Return the cells that are shaped as days and say that there is none: 9999-99-99, 00/00/0000."""
+    shapes = [shape for shape in written.shapes if re.match(r"[ _09]*[-/.][ _09]*[-/.]", shape)]
+    return {found[0] for found in _NO_DAY.finditer("\n".join(written.cells(shapes)))} & written.times.keys()
 
 
 def guess_day(written: Written, name: Name, habits: Habits, least: float) -> Guess | None:

@@ -6,6 +6,7 @@
 - Day before month, and a point before decimals, unless the column or its table shows the contrary; where they show
   neither, that is said.
 - Words for “no value” are emptied only among numbers, dates, and yes and no. Among words they are answers.
+- What cannot be seen is taken out of values and keys. Words stay as they are written.
 """
 
 from __future__ import annotations
@@ -15,18 +16,21 @@ from collections import Counter
 from collections.abc import Iterable, Mapping
 from dataclasses import replace
 
-from tequio.tables.kinds import days, numbers, words
+from tequio.tables.kinds import days, numbers, signs, unseen, words
 from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import SHORTENED, WRAPPED, Kind, Reading
 from tequio.tables.kinds.words import YES_NO, fold_text
 from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
 
-__all__ = ["LEAST", "Guess", "guess", "judge"]
+__all__ = ["LEAST", "Guess", "guess", "is_of_keys", "judge"]
 
 LEAST = 0.9
 _MOSTLY = 0.6  # of a column of text: so many days in it are worth a word
 _LONGEST_WORD = 30
 _DIGIT = re.compile("[09]")
+_UNSEEN = re.compile(unseen.UNSEEN)
+_KEY = re.compile("[A-Z./_-]*[09][09A-Z./_-]*( [09]+)*")
+_DAYS = (Kind.DATE, Kind.DATETIME)
 
 
 def guess(cells: Iterable[str], *, least: float = LEAST, name: str = "", habits: Habits | None = None) -> Guess:
@@ -36,15 +40,53 @@ def guess(cells: Iterable[str], *, least: float = LEAST, name: str = "", habits:
 
 def judge(times: Mapping[str, int], *, least: float = LEAST, name: str = "", habits: Habits | None = None) -> Guess:
     """Return how a column is read, from how often each of its cells stands in it."""
-    written = Written.from_counts(times)
+    written, called, habits = Written.from_counts(times), Name.from_header(name), habits or Habits()
+    found = _judge_cells(written, called, habits, least)
+    odd = [shape for shape in written.shapes if _spell_plainly(shape) != shape.strip(" ")]
+    if not odd or (
+        found.reading.pattern and all(re.fullmatch(found.reading.pattern, one) for one in written.cells(odd))
+    ):
+        return found
+    tidied = Counter[str]()
+    for cell, count in times.items():
+        tidied[_spell_plainly(cell)] += count
+    del tidied[""]
+    plain = Written.from_counts(tidied)
+    again = _judge_cells(plain, called, habits, least)
+    marked = [shape for shape in odd if unseen.tidy_cell(shape) != unseen.drop_unseen(shape)]
+    is_whole = again.reading.kind is Kind.INTEGER and all(map(str.isdecimal, plain.shapes))
+    if is_whole and 2 * written.count(marked) > written.count() and not (called.is_amount or called.is_count):
+        again = as_text()  # as the apostrophes ask
+    if again.reading.kind is Kind.STRING and not is_of_keys(plain):
+        return again if found.reading.kind is not Kind.STRING else replace(again, reading=found.reading)
+    hidden = "".join(sorted(set(_UNSEEN.findall("".join(odd)))))
+    remarks = [*([Remark("apostrophes")] if marked else []), *([Remark("unseen", said=hidden)] if hidden else [])]
+    return replace(again, reading=replace(again.reading, is_tidied=bool(remarks)), remarks=(*again.remarks, *remarks))
+
+
+def is_of_keys(written: Written) -> bool:
+    """Tell whether a column is mostly digits and capitals, without words: 01001, LP-2024/07."""
+    valued = [shape for shape in written.shapes if not _is_silent(shape)]
+    return bool(valued) and written.count(filter(_KEY.fullmatch, valued)) >= _MOSTLY * written.count(valued)
+
+
+def _spell_plainly(cell: str) -> str:
+    return signs.spell_amount(unseen.tidy_cell(cell))
+
+
+def _judge_cells(written: Written, name: Name, habits: Habits, least: float) -> Guess:
+    if placeholders := days.find_placeholders(written):
+        others = Written.from_counts({cell: count for cell, count in written.times.items() if cell not in placeholders})
+        found = _judge_cells(others, name, habits, least)
+        if found.reading.kind in _DAYS:
+            missing = tuple(sorted({*found.reading.missing, *placeholders}))
+            return replace(found, reading=replace(found.reading, missing=missing))
+        if not others.shapes:
+            return as_text(Remark("words-kept", said=", ".join(sorted(placeholders)[:10])))
     silent = {shape for shape in written.shapes if len(shape) <= _LONGEST_WORD and _is_silent(shape)}
     missing = tuple(sorted(cell for cell in written.cells(silent) if cell.strip()))
     valued = written.only(shape for shape in written.shapes if shape not in silent and not shape.isspace())
-    found = (
-        _guess_values(valued, missing, Name.from_header(name), habits or Habits(), least)
-        if valued.shapes
-        else as_text()
-    )
+    found = _guess_values(valued, missing, name, habits, least) if valued.shapes else as_text()
     if found.reading.kind is not Kind.STRING:
         return replace(found, reading=replace(found.reading, missing=missing))
     is_of_countries = bool(valued.shapes) and all(len(shape) == 2 and shape.isupper() for shape in valued.shapes)
@@ -68,7 +110,7 @@ def _guess_values(written: Written, missing: tuple[str, ...], name: Name, habits
         return _guess_boolean(written, missing)
     parts = numbers.split_shapes(written)
     found = numbers.guess_number(written, parts, name, habits, least) or days.guess_day(written, name, habits, least)
-    has_days = found is not None and found.reading.kind in (Kind.DATE, Kind.DATETIME)
+    has_days = found is not None and found.reading.kind in _DAYS
     if found is None and (some := days.guess_day(written, name, habits, _MOSTLY)):
         has_days = some.reading.kind is not Kind.STRING
         found = as_text(Remark("numbers-among-text")) if has_days else None

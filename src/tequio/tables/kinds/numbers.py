@@ -25,6 +25,9 @@ _MARKS: tuple[Marks, ...] = (
 )
 _EXPONENT = re.compile(r"[eE][-+]?[0-9]+")
 _EITHER = re.compile(r"9{1,3}([.,])999")
+_CREDIT = re.compile(r"[ $]*[09][09.,]* ?(CR|DR|DB|Cr|Dr|cr)\.? *")
+_SIGN = f"[{signs.MINUS}+()]"
+_SLIPS, _SLIPPED = 3, 0.03  # different cells, and their share: fewer may be slips of the finger
 _MOSTLY = 0.6  # of a column of text: so many numbers in it are worth a word
 _MOST_EXPONENT = 19
 _MOST_WAYS = 16  # of what stands around the numbers
@@ -51,6 +54,8 @@ def guess_number(written: Written, parts: Parts, name: Name, habits: Habits, lea
     """Return the guess of a column of which the share `least` is numbers, or codes in digits; None of any other."""
     read = {marks: [shape for shape in parts if _reads(parts[shape][0], marks)] for marks in _MARKS}
     marks = max(read, key=lambda one: written.count(read[one]))
+    if _has_unclear_signs(written, parts, name):
+        return as_text(Remark("unclear-signs"))
     if not read[marks]:
         return None
     if code := codes.guess_code(written, read[marks], name):
@@ -64,6 +69,22 @@ def guess_number(written: Written, parts: Parts, name: Name, habits: Habits, lea
     if strays and (name.is_label or is_telling):
         return as_text(Remark("codes-kept" if name.is_label else "numbers-among-text"))
     return _guess_amounts(written, {shape: parts[shape] for shape in read[marks]}, marks, name, habits)
+
+
+def _has_unclear_signs(written: Written, parts: Parts, name: Name) -> bool:
+    """Tell whether numbers have what may or may not be a minus: CR; or 5- and (1) where nothing speaks of accounts."""
+    credits = [shape for shape in written.shapes if _CREDIT.fullmatch(shape)]
+    if written.count([*parts, *credits]) < _MOSTLY * written.count() or name.is_label:
+        return False
+    if credits:
+        return name.is_amount or not all(re.fullmatch(r"[09]+\D*", shape) for shape in credits)
+    signed = {shape: digits for shape, (digits, around) in parts.items() if around.is_negative and around.after.strip()}
+    if not signed or len(signed) == len(parts) and all("(" in shape for shape in signed):
+        return False
+    if any(parts[shape][1].unit or not digits.isdecimal() for shape, digits in signed.items()):
+        return False
+    is_call = all("(" in shape and len(digits) == 1 for shape, digits in signed.items())
+    return not name.is_money and (is_call or not name.is_amount)
 
 
 def _has_answers(written: Written, parts: Parts, name: Name) -> bool:
@@ -126,7 +147,10 @@ def _settle_marks(written: Written, parts: Parts, marks: Marks, name: Name, habi
     marked = {shape: digits for shape, (digits, _around) in parts.items() if "." in digits or "," in digits}
     found = [_EITHER.fullmatch(digits) for digits in marked.values()]
     either = {one[1] for one in found if one}
-    if not marked or not all(found):
+    showing = [shape for shape, one in zip(marked, found, strict=True) if not one]
+    if showing and marks[0] == "," and _may_be_slips(written.only(marked), showing, name, habits):
+        return marks, "", habits.decimal != ","
+    if showing or not marked:
         return marks, marks[0] if marked else "", False
     if len(either) > 1 or marks[1] not in ("", ".", ","):
         return marks, "", len(either) > 1
@@ -139,8 +163,10 @@ def _settle_marks(written: Written, parts: Parts, marks: Marks, name: Name, habi
     is_money = bool(units - {signs.PERCENT})
     # Who writes 987 without decimals does not write 1.200 with them; but a 3 is typed beside 3.250 kilos.
     seems_grouped = is_beside_small and (len(cells) >= _MANY or any(re.search(r"[.,]\d\d0", one) for one in cells))
-    if (seems_grouped and (is_money or 3 in bare)) or (name.is_count and not units):
-        return thousands, "", False
+    if seems_grouped and (is_money or 3 in bare):
+        return thousands, "", habits.decimal == mark
+    if name.is_count and not units:  # but a population is also given in millions
+        return thousands, "", habits.decimal == mark or (mark == "." and not habits.decimal and not is_beside_small)
     if habits.decimal:
         is_decimal = habits.decimal == mark
         return decimals if is_decimal else thousands, "", is_decimal and (is_money or seems_grouped or 3 in bare)
@@ -151,6 +177,16 @@ def _settle_marks(written: Written, parts: Parts, marks: Marks, name: Name, habi
     if mark == ",":
         return thousands, "", not (is_money or is_beside_small or (name.is_amount and not name.is_ratio))
     return thousands if is_money or seems_grouped or (is_beside_small and 3 in bare) else decimals, "", True
+
+
+def _may_be_slips(marked: Written, showing: Collection[str], name: Name, habits: Habits) -> bool:
+    """Tell whether a few cells such as 12,50 are all that makes 1,250 a thousand times less, or 1.250 as much more."""
+    if any(re.search(r"(?<![09.])0,|\..*,", shape) for shape in showing):
+        return False
+    if all("," not in shape for shape in showing) and not name.is_ratio and habits.decimal != ".":  # 1.234.567
+        return False
+    shown = marked.count(showing)
+    return 2 * shown <= marked.count() and (len(marked.cells(showing)) < _SLIPS or shown < _SLIPPED * marked.count())
 
 
 def _scales(parts: Parts, powered: Collection[str], marks: Marks) -> set[int]:
@@ -183,9 +219,11 @@ def _with_pattern(reading: Reading, written: Written, parts: Parts, scales: set[
     arounds = {around for shape, (_digits, around) in parts.items() if shape != "0" or not reading.unit}
     ways: dict[str, set[str]] = {}
     for around in sorted(arounds, key=lambda one: (one.after, one.before))[:_MOST_WAYS]:
-        before = escape(around.before.removeprefix("-"))
-        ways.setdefault(around.after, set()).add(before if re.search("[-+−(]", before) else f"-?{before}")
+        before = around.before.removeprefix("-")
+        is_signed = re.search(_SIGN, before + around.after)
+        ways.setdefault(around.after, set()).add(escape(before) if is_signed else f"-?{escape(before)}")
     pattern = "|".join(f"({'|'.join(sorted(befores))}){number}{escape(after)}" for after, befores in ways.items())
-    pieces = {piece for one in arounds for piece in re.split("[-+−()]", f"{one.before}-{one.after}") if piece}
-    pieces |= {sign for one in arounds for sign in "−()" if sign in one.before + one.after}
+    pieces = {piece for one in arounds for piece in re.split(_SIGN, f"{one.before}-{one.after}") if piece}
+    pieces |= {sign for one in arounds for sign in f"{signs.MINUS[1:]}()" if sign in one.before + one.after}
+    pieces |= {"-" for one in arounds if re.search(f"[{signs.MINUS}+]", one.after)}
     return replace(reading, pattern=f"{pattern}|0", signs=tuple(sorted(pieces, key=lambda one: (-len(one), one))))

@@ -39,7 +39,8 @@ class Reading:
     the words that occur, as they are written; an empty cell is always missing.
 
     A guess adds `pattern`, of the numbers that are written as it has seen them, and the `signs` that stand around
-    these: SQL reads no others. `zone` is “UTC” or “offset” where every moment says one, “none” where none does.
+    these (“-” if a sign follows some): SQL reads no others.
+    `zone` is “UTC” or “offset” where every moment says one, “none” where none does.
     """
 
     kind: Kind = Kind.STRING
@@ -59,6 +60,7 @@ class Reading:
     is_iso: bool = False  # every day is written 2024-03-05
     has_short_years: bool = False
     is_wrapped: bool = False  # text that is written ="01000"
+    is_tidied: bool = False  # what cannot be seen is taken out of its cells first, and the apostrophe of '01000
 
 
 TEXT = Reading()

@@ -1,4 +1,4 @@
-"""What stands around a number: its currency, a percent sign, a minus or brackets."""
+"""What stands around a number: its currency, a percent sign, brackets, a minus before or after it."""
 
 from __future__ import annotations
 
@@ -11,6 +11,7 @@ from tequio.tables.kinds.words import fold_text
 
 PERCENT, PESO, DOLLAR = "%", "$", "USD"
 HOME = "MXN"
+MINUS = "-−‐‑‒–—﹣－"  # the hyphen first, for a class of characters
 _PESOS = ("MXN", "ARS", "CLP", "COP", "CUP", "DOP", "UYU")
 _CODES = (*_PESOS, "BOB", "CRC", "EUR", "GTQ", "HNL", "NIO", "PAB", "PEN", "PYG", "USD", "VES", "XAF")
 _ABROAD = ("BRL", "CAD", "CHF", "CNY", "GBP", "JPY")
@@ -38,8 +39,10 @@ _UNITS = {
 }
 _LETTERS = ("q", "q.", "l", "l.")  # “Q1” is a quarter, “5 L” are litres
 _PARTS = re.compile(r"([^0-9]*?)([.,]?[0-9](?:[0-9.,' \u00a0\u202f]*[0-9])?(?:[eE][-+]?[0-9]{1,3})?)([^0-9]*)")
-_BEFORE = re.compile(r"\s*([-+−(]?)\s*([^-+−(\s]*)\s*(\$?)\s*([-+−(]?)\s*")
-_AFTER = re.compile(r"\s*(\)?)\s*([^)\s]*)\s*(\)?)\s*")
+_BEFORE = re.compile(rf"\s*([{MINUS}+(]?)\s*([^{MINUS}+(\s]*)\s*(\$?)\s*([{MINUS}+(]?)\s*")
+_AFTER = re.compile(rf"\s*([{MINUS}+)]?)\s*([^{MINUS}+)\s]*)\s*([{MINUS}+)]?)\s*")
+_NOUGHT = re.compile(rf"\s*(?:(?:MX|US)?\$|€)\s*[{MINUS}]{{1,2}}\s*|\s*[{MINUS}]\s*€\s*")
+_MILLIONS = re.compile(r"(?<=[0-9])['´’](?=[0-9]{3},[0-9]{3})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -53,6 +56,11 @@ class Around:
     is_letter: bool
 
 
+def spell_amount(text: str) -> str:
+    """Return an amount as others write it: “$ -” is the zero of accountants, and 1'250,000 has millions."""
+    return re.sub(rf"[{MINUS}]+", "0", text) if _NOUGHT.fullmatch(text) else _MILLIONS.sub(",", text)
+
+
 def split_number(text: str) -> tuple[str, Around] | None:
     """Return the digits of a cell with their marks, and what stands around them; None if that is not of a number."""
     if not (parts := _PARTS.fullmatch(text)):
@@ -60,6 +68,8 @@ def split_number(text: str) -> tuple[str, Around] | None:
     before, digits, after = parts.groups()
     if digits[0] == "." and fold_text(before).lstrip("-( ") + "." in _UNITS:  # S/.5
         before, digits = before + ".", digits[1:]
+    if "+" in after and not re.search(r"[.,][0-9]{2}\Z", digits):  # 65+ is an age or more
+        return None
     around = _read_around(before, after)
     return (digits, around) if around else None
 
@@ -70,6 +80,8 @@ def _read_around(before: str, after: str) -> Around | None:
     if not first or not last:
         return None
     sign, closed = first[1] + first[4], last[1] + last[3]
+    if not sign and closed != ")":
+        sign, closed = closed, ""
     words = [fold_text(word) for word in (first[2], first[3], last[2]) if word]
     if len(sign) > 1 or closed != (")" if sign == "(" else "") or fold_text(last[2]) in _LETTERS:
         return None
@@ -81,7 +93,7 @@ def _read_around(before: str, after: str) -> Around | None:
         return None
     unit = next(iter(named or units), "")
     is_letter = fold_text(first[2]) in _LETTERS or before[-1:].isalpha()
-    return Around(before, after, unit, sign in ("-", "−", "("), is_letter)
+    return Around(before, after, unit, sign not in ("", "+"), is_letter)
 
 
 def one_unit(units: Collection[str]) -> str | None:

@@ -7,7 +7,8 @@ from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 
 from tequio.tables.kinds.reading import MOST_DIGITS, SHORTENED, WRAPPED, Kind, Order, Reading
-from tequio.tables.kinds.signs import one_unit, split_number
+from tequio.tables.kinds.signs import one_unit, spell_amount, split_number
+from tequio.tables.kinds.unseen import tidy_cell
 from tequio.tables.kinds.words import MONTHS, WEEKDAYS, fold_text
 
 Value = str | int | Decimal | date | datetime | bool | None
@@ -46,6 +47,10 @@ def value_of(text: str | None, reading: Reading) -> Value:
     """Return what a cell says, None if it says nothing; raise NotAValue."""
     if text is None or not text.strip() or text in reading.missing:
         return None
+    if reading.is_tidied or reading.kind is not Kind.STRING:
+        text = tidy_cell(text)
+        if not text.strip() or text in reading.missing:
+            return None
     match reading.kind:
         case Kind.STRING:
             found = re.fullmatch(WRAPPED, text) if reading.is_wrapped else None
@@ -64,6 +69,7 @@ def value_of(text: str | None, reading: Reading) -> Value:
 
 def number_of(text: str, reading: Reading) -> Decimal:
     """Read a number, to its last digit; raise NotAValue."""
+    text = spell_amount(text)
     bare, is_negative = text.strip(), False
     parts = split_number(text) if reading.pattern or reading.has_signs else None
     if reading.pattern:
@@ -78,7 +84,8 @@ def number_of(text: str, reading: Reading) -> Decimal:
         if bare.startswith("(") and bare.endswith(")"):
             bare, is_negative = bare[1:-1], True
         bare = _SIGNS.sub("", bare)
-    found = digits_of(bare, reading.decimal, reading.group)
+    group = " " if reading.group.isspace() and reading.group not in bare else reading.group
+    found = digits_of(bare, reading.decimal, group)
     return found.copy_negate() if is_negative else found  # a product would be rounded to 28 digits
 
 

@@ -5,9 +5,15 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from tequio.tables.kinds.signs import MINUS
+from tequio.tables.kinds.unseen import tidy_cell
+
 Cells = Sequence[str | None]
 
-_NUMBER = re.compile(r"[-+(]?\s*(?:\$|mxn|mn|usd|€)?\s*[-+]?(?:\d[\d,.’' \u00a0]*|[.,]\d+)(?:e[-+]?\d+)?\s*[%)]?", re.I)
+_NUMBER = re.compile(
+    rf"[{MINUS}+(]?\s*(?:\$|mxn|mn|usd|€)?\s*[{MINUS}+(]?(?:\d[\d,.’' ]*|[.,]\d+)(?:e[-+]?\d+)?\s*(?:[%)]|(?<=\d\d)-)?",
+    re.I,
+)
 _DATE = re.compile(r"\d{4}-\d{1,2}-\d{1,2}(?:[ T].*)?|\d{1,2}[-/. ]\d{1,2}[-/. ]\d{2,4}(?: .*)?")
 _YEAR = re.compile(r"(?:19|20)\d\d")
 
@@ -29,6 +35,7 @@ def kind_of(cell: str | None) -> str:
         return ""
     if len(text) > 40:
         return "text"
+    text = tidy_cell(text)
     if _YEAR.fullmatch(text):
         return "year"
     if _DATE.fullmatch(text):

@@ -29,6 +29,7 @@ from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Example, Finding, Severity, note, warning
 from tequio.tables.mexico.names import is_name
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
+from tequio.tables.reading.comments import is_comment, is_remark, uncomment_name
 from tequio.tables.reading.ending import TAIL, Tail, in_tens, tail, tail_findings, without_tail
 from tequio.tables.reading.likeness import (
     NEAR,
@@ -146,8 +147,8 @@ def names(rows: Sequence[Cells], layout: Layout, merged: Iterable[Span] = ()) ->
     found = [_join_names([row[column] for row in header]) for column in range(width)]
     # “#clave” is a header written as a comment; “# de casos” is a number of cases.
     if len(found) > 1 and not any(name.startswith("#") for name in found[1:]):
-        has_comments = any(_is_comment(row) for index, row in enumerate(rows) if index not in layout.header_rows)
-        found[0] = re.sub(r"^# ?(?!de )(?=[^\W\d])" if has_comments else r"^#(?=[^\W\d])", "", found[0])
+        has_comments = any(is_comment(row) for index, row in enumerate(rows) if index not in layout.header_rows)
+        found[0] = uncomment_name(found[0], column_of(rows[layout.first_data :], 0), has_comments=has_comments)
     return found
 
 
@@ -185,7 +186,7 @@ def _first_wide(rows: Sequence[Cells]) -> int | None:
         width = max(width, len(used & set(where_filled(rows[widest]))))
     least = max(1, min(2, width), width * _WIDE)
     wide = [index for index, count in enumerate(counts) if count >= least]
-    unlabelled = (index for index in wide if not _is_label(rows[index]) and not _is_remark(rows, index, width))
+    unlabelled = (index for index in wide if not _is_label(rows[index]) and not is_remark(rows, index, width))
     return _skip_numbers(rows, list(islice(unlabelled, 3)) or wide)
 
 
@@ -200,24 +201,9 @@ def _skip_numbers(rows: Sequence[Cells], wide: Sequence[int]) -> int:
     return wide[0]
 
 
-def _is_comment(row: Cells) -> bool:
-    return bool(row) and text_of(row[0]).startswith("#")
-
-
-def _is_remark(rows: Sequence[Cells], index: int, width: int) -> bool:
-    """Say whether a row that begins with “#” is a comment above the header, and not the header itself or data."""
-    row = rows[index]
-    if not _is_comment(row) or not re.match(r"#+\s*[^\W\d]", text_of(row[0])):
-        return False
-    below = [one for one in rows[index + 1 :] if where_filled(one) and not _is_comment(one)]
-    if len(below) < 2 or not could_name(below[0]):
-        return False
-    return bool(named_columns(below[0], below[1:])) or len(where_filled(row)) != width == len(where_filled(below[0]))
-
-
 def _is_short_header(row: Cells, first: Cells, below: Sequence[Cells]) -> bool:
     """Say whether a line of a few names heads rows of words alone; a title with commas has spaces after them."""
-    is_names = 1 < len(row) == len(where_filled(row)) < len(first) and could_name(row) and not _is_comment(row)
+    is_names = 1 < len(row) == len(where_filled(row)) < len(first) and could_name(row) and not is_comment(row)
     is_sentence = any(cell and (cell.startswith(" ") or ":" in cell) for cell in row)
     return is_names and not is_sentence and not named_columns(first, below)
 
@@ -230,7 +216,7 @@ def _is_label(row: Cells) -> bool:
 def _heads(upper: Cells, lower: Cells, spans: Sequence[Span]) -> bool:
     """Say whether a row is the upper part of the header that another row begins."""
     over, under = where_filled(upper), where_filled(lower)
-    if not over or _is_comment(upper) or not could_name(upper) or len(over) >= len(set(over) | set(under)):
+    if not over or is_comment(upper) or not could_name(upper) or len(over) >= len(set(over) | set(under)):
         return False
     last = max(*over, *under)
     grouped = [span for span in spans if span.right > span.left and (span.left, span.right) != (0, last)]
@@ -378,7 +364,7 @@ def header_findings(rows: Sequence[Cells], layout: Layout, numbers: Sequence[int
 
 def _holds_table(rows: Sequence[Cells]) -> bool:
     """Say whether rows that were taken for a title have names, and below them numbers, dates or rows of words."""
-    wide = [row for row in rows if len(where_filled(row)) > 1 and not _is_label(row) and not _is_comment(row)]
+    wide = [row for row in rows if len(where_filled(row)) > 1 and not _is_label(row) and not is_comment(row)]
     for index, row in enumerate(wide[:-2]):
         below = wide[index + 1 :]
         if max(where_filled(one)[-1] for one in below) > where_filled(row)[-1]:

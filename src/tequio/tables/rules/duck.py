@@ -23,7 +23,7 @@ class DuckDB(Language):
 
     def matches(self, column: str, pattern: str) -> str:
         """Tell whether a whole cell is of a pattern."""
-        return f"regexp_full_match({self.name(column)}, {self.literal(pattern)})"
+        return f"regexp_full_match({self.cell(column)}, {self.literal(pattern)})"
 
     def is_blank(self, column: str) -> str:
         """Tell whether a cell is empty or has only spaces."""
@@ -35,7 +35,7 @@ class DuckDB(Language):
 
     def number(self, column: str, reading: Reading) -> str:
         """Return a cell as a double, NULL if it is none."""
-        cell = self.name(column)
+        cell = self.cell(column)
         plain = (
             f"WHEN regexp_full_match({cell}, {self.literal(_signed_shape(reading))}) THEN {self._double(cell, reading)}"
         )
@@ -63,7 +63,7 @@ class DuckDB(Language):
 
     def moment(self, column: str, reading: Reading) -> str:
         """Return a cell as a date, or a timestamp without zone, NULL if it is none."""
-        cell = self.name(column)
+        cell = self.cell(column)
         if reading.kind is Kind.DATETIME:
             return self._with_clock(cell, reading)
         order = "%d/%m/%Y" if reading.order is Order.DAY_FIRST else "%m/%d/%Y"

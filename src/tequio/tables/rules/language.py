@@ -4,11 +4,12 @@ from __future__ import annotations
 
 import re
 from abc import ABC, abstractmethod
-from collections.abc import Iterable, Mapping
+from collections.abc import Callable, Iterable, Mapping
 from copy import copy
 from datetime import date, datetime
 from typing import Self
 
+from tequio.tables.kinds import signs, unseen
 from tequio.tables.kinds.reading import TEXT, Kind, Reading
 from tequio.tables.kinds.values import Value
 from tequio.tables.rules.rule import (
@@ -27,6 +28,14 @@ from tequio.tables.rules.rule import (
 _PLAIN = re.compile(r"-?[0-9]{1,15}(\.[0-9]{1,15})?")  # a number as JSON writes it
 
 Odd = Mapping[str, Mapping[str, Value]]
+
+
+def tidy_sql(cell: str, literal: Callable[[str], str]) -> str:
+    """Return in the SQL of every engine what `unseen.tidy_cell` does."""
+    plain = f"{literal(unseen.SPACES + unseen.WITHOUT_WIDTH)}, {literal(' ' * len(unseen.SPACES))}"
+    seen = f"trim(translate({cell}, {plain}))"
+    is_marked = f"regexp_extract({seen}, {literal(f'^{unseen.MARKED}')}, 0) = {seen}"
+    return f"CASE WHEN {is_marked} THEN substring({seen}, 2) ELSE {seen} END"
 
 
 class Language(ABC):
@@ -74,6 +83,11 @@ class Language(ABC):
 
     # The sentences.
 
+    def cell(self, column: str) -> str:
+        """Return a cell as it is read: as it is written, unless its column is tidied."""
+        name = self.name(column)
+        return tidy_sql(name, self.literal) if self.readings.get(column, TEXT).is_tidied else name
+
     def breaks(self, test: RowTest) -> str:
         """Return what is true of the rows that break a test, and never NULL."""
         match test:
@@ -114,9 +128,9 @@ class Language(ABC):
         reading = self.readings.get(column, TEXT)
         match reading.kind:
             case Kind.STRING:
-                return f"CASE WHEN NOT {self.is_missing(column)} THEN {self.name(column)} END"
+                return f"CASE WHEN NOT {self.is_missing(column)} THEN {self.cell(column)} END"
             case Kind.BOOLEAN:
-                cell, yes, no = self.name(column), self._list_sql(reading.yes), self._list_sql(reading.no)
+                cell, yes, no = self.cell(column), self._list_sql(reading.yes), self._list_sql(reading.no)
                 said = f"CASE WHEN {cell} IN ({yes}) THEN true WHEN {cell} IN ({no}) THEN false END"
             case Kind.INTEGER | Kind.NUMBER:
                 said = self._guessed_number(column, reading) if reading.pattern else self.number(column, reading)
@@ -140,12 +154,15 @@ class Language(ABC):
 
     def _guessed_number(self, column: str, reading: Reading) -> str:
         """Return a cell as a double if it is written as the guess has seen it, NULL if not."""
-        changes = [(sign, "-" if sign in ("(", "−") else "") for sign in reading.signs]
+        changes = [(sign, "-" if sign in f"({signs.MINUS}" else "") for sign in reading.signs if sign != "-"]
         changes += [(reading.group, "")] if reading.group else []
         changes += [(reading.decimal, ".")] if reading.decimal != "." else []
-        said = self.name(column)
+        said = self.cell(column)
         for old, new in changes:
             said = f"replace({said}, {self.literal(old)}, {self.literal(new)})"
+        if "-" in reading.signs:
+            moved = f"concat(right({said}, 1), left({said}, length({said}) - 1))"
+            said = f"CASE WHEN right({said}, 1) IN ('-', '+') THEN {moved} ELSE {said} END"
         return f"CASE WHEN {self.matches(column, reading.pattern)} THEN try_cast({said} AS DOUBLE) END"
 
     def _if_any(self, column: str, broken: str) -> str:
@@ -153,7 +170,7 @@ class Language(ABC):
 
     def _none_of(self, column: str, values: tuple[str, ...]) -> str:
         """Tell whether a cell is none of some texts; a number is the same however it is written (2.0 is 2)."""
-        other = f"{self.name(column)} NOT IN ({self._list_sql(values)})"
+        other = f"{self.cell(column)} NOT IN ({self._list_sql(values)})"
         numbers = [repr(float(one)) for one in values if _PLAIN.fullmatch(one)]
         if not numbers or self.readings.get(column, TEXT).kind not in (Kind.INTEGER, Kind.NUMBER):
             return other

@@ -5,6 +5,7 @@ from __future__ import annotations
 from tequio.kit.tongue import Says, Value, ngettext
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Finding, Severity
+from tequio.tables.kinds.unseen import look_of, spell_difference, spell_unseen
 from tequio.tables.rules.checking import Result
 from tequio.tables.rules.rule import (
     Compared,
@@ -33,7 +34,21 @@ def finding_of(result: Result) -> Finding | None:
     columns = ", ".join(result.rule.columns)
     values = {**_sentence_values(result.rule.test), "rule": result.rule.name}
     found = Finding(code, result.rule.severity, says, values, result.count, columns, result.examples)
+    found = found.with_hint(_spell_examples(result))
     return found.as_loss() if isinstance(result.rule.test, Readable) and found.severity is not Severity.NOTE else found
+
+
+def _spell_examples(result: Result) -> str:
+    """Return what cannot be seen in the cells that break a rule, where that may be why they do."""
+    cells = [cell for one in result.examples for cell in one.text.split(" · ")]
+    match result.rule.test:
+        case OneOf(values=values):
+            looks = set(map(look_of, cells))
+            return spell_difference([*cells, *(one for one in values if look_of(one) in looks)])
+        case Listed() | Matches() | Length() | Readable():
+            return spell_unseen(cells)
+        case _:
+            return ""
 
 
 def _sentence_values(test: Test) -> dict[str, Value]:

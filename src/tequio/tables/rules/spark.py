@@ -28,7 +28,7 @@ class Spark(Language):
 
     def matches(self, column: str, pattern: str) -> str:
         """Tell whether a whole cell is of a pattern."""
-        return self._matches_whole(self.name(column), pattern)
+        return self._matches_whole(self.cell(column), pattern)
 
     def is_blank(self, column: str) -> str:
         """Tell whether a cell is empty or has only spaces."""
@@ -37,7 +37,7 @@ class Spark(Language):
 
     def number(self, column: str, reading: Reading) -> str:
         """Return a cell as a double, NULL if it is none."""
-        cell = self.name(column)
+        cell = self.cell(column)
         if not reading.has_signs:
             return self._bare_number(self._trim(cell), reading)
         bare = f"regexp_replace(lower({cell}), {self.literal(shapes.SIGNS)}, '')"
@@ -49,7 +49,7 @@ class Spark(Language):
 
     def moment(self, column: str, reading: Reading) -> str:
         """Return a cell as a date, or a timestamp without zone, NULL if it is none."""
-        cell = self.name(column)
+        cell = self.cell(column)
         if reading.kind is Kind.DATE:
             return f"try_cast({self._iso(cell, reading)} AS DATE)"
         shape = self.literal(shapes.CLOCK + r"\z")

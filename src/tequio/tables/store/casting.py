@@ -19,6 +19,7 @@ from tequio.tables import engine
 from tequio.tables.kinds.reading import MOST_DIGITS, WRAPPED, Kind, Order, Reading
 from tequio.tables.kinds.values import NotAValue, Value, value_of
 from tequio.tables.kinds.words import MONTHS
+from tequio.tables.rules.language import tidy_sql
 
 _PIECE = 10_000  # distinct cells at a time
 _WHOLE = 15  # digits of a whole number that SQL reads
@@ -70,12 +71,12 @@ class Cast:
 
     def value(self) -> str:
         """Return the expression of its typed value; NULL where the cell has none or cannot be read."""
+        if not self.is_text:
+            return f"{self.known_table}.value" if self.is_known else self.read()
+        text = f"nullif({tidy_sql(self.cell, engine.quote_text)}, '')" if self.reading.is_tidied else self.cell
         if self.reading.is_wrapped:
-            text = f"nullif(regexp_replace({self.cell}, '^{WRAPPED}$', '\\1'), '')"
-            return f"CASE WHEN NOT {self.is_missing()} THEN {text} END"
-        if self.is_text:
-            return f"CASE WHEN NOT {self.is_missing()} THEN {self.cell} END"
-        return f"{self.known_table}.value" if self.is_known else self.read()
+            text = f"nullif(regexp_replace({text}, '^{WRAPPED}$', '\\1'), '')"
+        return f"CASE WHEN NOT {self.is_missing()} THEN {text} END"
 
     def read(self) -> str:
         """Return the expression of its typed value as SQL and Python read the cell."""

@@ -27,7 +27,7 @@ from tequio.tables.personal.decisions import Decisions, Do
 from tequio.tables.personal.officials import list_official_names
 from tequio.tables.reading import workbook
 from tequio.tables.reading.sniffing import Kind, kind_of
-from tequio.tables.reports import mending
+from tequio.tables.reports import differing, mending
 from tequio.tables.store import casting, files, screening
 from tequio.tables.store.diff import diff
 from tequio.tables.store.exporting import as_csv
@@ -263,10 +263,11 @@ def compare_versions(before: Path, after: Path, key: Sequence[str]) -> tuple[dic
         "columns_added": list(found.columns_added),
         "columns_removed": list(found.columns_removed),
         "columns_retyped": [one.column for one in found.columns_retyped],
-    }
+    } | differing.tell_unseen(*found.columns_added, *found.columns_removed)
     examples = [
         {"key": ", ".join(map(_cell_text, cell.key)), "column": one.column}
         | {"before": _cell_text(cell.before), "after": _cell_text(cell.after)}
+        | differing.tell_unseen(cell.before, cell.after)
         for one in found.columns
         for cell in one.examples
     ]

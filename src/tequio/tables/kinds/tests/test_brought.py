@@ -275,7 +275,8 @@ def test_three_decimals_do_not_become_thousands_in_silence() -> None:
         }
     )
 
-    assert losses(found) == graves(found) == {("peso_kg", "ambiguous-marks"), ("casos x 100000", "ambiguous-marks")}
+    doubted = ("peso_kg", "casos x 100000", "población")
+    assert losses(found) == graves(found) == {(name, "ambiguous-marks") for name in doubted}
     assert found.cells("Población (%)") == found.cells("casos x 100000") == shares
     assert (found.cells("visitas")[0], found.cells("población")[0]) == ("1200", "13234")
 
