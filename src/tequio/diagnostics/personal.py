@@ -37,14 +37,14 @@ REGISTER = (
         ),
         purpose=_("To count what is asked for most."),
         period=_(
-            "Each file of the national platform is erased after it is read. What was counted stays, unless its "
-            "import is undone."
+            "Each file is erased after it is read, or after 12 hours if its columns wait to be matched. What was "
+            "counted stays, unless its import is undone."
         ),
         public=_("Only sums."),
         stays=_("What was counted, which does not say who asked."),
         tables=(
             Table(InformationRequest, internal=("terms", "mark")),
-            Table(RequestImport, internal=("sealed", "salt")),
+            Table(RequestImport, internal=("sealed", "salt", "matching")),
         ),
         part="diagnostics",
         routes=("diagnostics:import_requests",),

@@ -71,6 +71,11 @@ def import_requests(
     file: Annotated[Path, typer.Argument(help=_("CSV, Excel, JSON or a zip of them."), exists=True, dir_okay=False)],
     place: Annotated[str, typer.Option(help=_("The government, as in its addresses: nl."))],
     as_json: Json = False,
+    institution: Annotated[str, typer.Option(help=_("The institution of the rows that name none."))] = "",
+    column: Annotated[
+        list[str] | None,
+        typer.Option(help=_("FIELD=HEADING, for folio, date, institution, description or kind; may be repeated.")),
+    ] = None,
 ) -> int:
     require_ready()
     from tequio.config.ops import progress
@@ -78,7 +83,7 @@ def import_requests(
 
     stage = _("Rows read")
     with progress.show_progress(quiet=as_json) as shown:
-        told, lines = import_export(file, place, lambda count: shown(f"{stage}: {count:,}"))
+        told, lines = import_export(file, place, lambda count: shown(f"{stage}: {count:,}"), institution, column or ())
     typer.echo(json.dumps(told) if as_json else "\n".join(lines))
     return 0 if told["stage"] == "done" else REFUSED
 

@@ -11,9 +11,10 @@ from django.conf import settings
 from django.utils.timezone import localtime
 from django.utils.translation import gettext_lazy as _
 
+from tequio.diagnostics.requests.imports.columns import Matching
 from tequio.diagnostics.requests.models import RequestAddressee, RequestReport, RequestTally, RequestTopic
 from tequio.diagnostics.requests.queries.counting import count_period, list_topics
-from tequio.diagnostics.requests.vocab import IN_TOTAL, LEFT_OUT
+from tequio.diagnostics.requests.vocab import FIELDS, IN_TOTAL, LEFT_OUT
 from tequio.diagnostics.vocab import LONGEST_LINE, LONGEST_TEXT, LONGEST_TOPIC
 from tequio.kit.days import write_digits
 from tequio.kit.text import fold
@@ -27,9 +28,9 @@ from tequio.web.templatetags.tequio import moment, thousands
 
 
 class ExportForm(RefusableForm):
-    """An export of the national platform."""
+    """An export of the national platform, or an office's own register."""
 
-    def __init__(self, *args: Any) -> None:
+    def __init__(self, *args: Any, place: Jurisdiction | None = None) -> None:
         super().__init__(*args)
         says = _(
             "CSV, Excel, JSON or a zip of them, of up to %(most)s MB. Is yours larger? Right-click it, compress it "
@@ -37,6 +38,8 @@ class ExportForm(RefusableForm):
             "add up, and nothing counts twice."
         )
         self.fields[UNKEPT] = forms.FileField(label=_("File"), help_text=says % {"most": settings.FILES_LIMIT >> 20})
+        if place:
+            self.fields["institution"] = _ask_institution(place)
 
     def clean(self) -> None:
         """Refuse a file of which only the beginning was taken in."""
@@ -45,8 +48,52 @@ class ExportForm(RefusableForm):
 
     @property
     def arguments(self) -> dict[str, Any]:
-        """The file."""
-        return {"file": self.cleaned_data[UNKEPT]}
+        """The file, and whose it is."""
+        return {"file": self.cleaned_data[UNKEPT], "institution": self.cleaned_data.get("institution", "")}
+
+
+class ColumnsForm(RefusableForm):
+    """Which column holds each field, or only whose the requests are. Columns travel by their number."""
+
+    def __init__(self, data: Any, place: Jurisdiction, question: Matching) -> None:
+        super().__init__(data, initial={"institution": question.institution})
+        self.question, is_short = question, question.missing == ["addressee"]
+        numbers = {heading: str(number) for number, heading in enumerate(question.headings)}
+        for name in ["addressee"] if is_short else ["folio", "day", "text", "kind", "addressee"]:
+            is_needed = name not in ("addressee", "kind")
+            self.fields[name] = forms.TypedChoiceField(
+                label=_("Column for “%(field)s”") % {"field": FIELDS[name]},
+                choices=[("", _("Choose a column") if is_needed else _("The file has none"))]
+                + [(number, heading) for heading, number in numbers.items()],
+                coerce=lambda number: question.headings[int(number)],
+                initial=numbers.get(question.columns.get(name, "")),
+                required=is_needed,
+            )
+        self.fields["institution"] = _ask_institution(place)
+        if is_short:
+            self.NEEDED = ("institution",)
+            self.order_fields(["institution"])
+
+    def clean(self) -> None:
+        """Take each column once, and no file without its institution."""
+        said, taken = self.cleaned_data, set()
+        if "addressee" in self.question.missing and not said.get("addressee") and not said.get("institution"):
+            self.add_error("institution", _("Choose the institution, or the column that names it."))
+        for name, heading in self.arguments["matching"].columns.items():
+            if heading and heading in taken and name in self.fields:
+                self.add_error(name, _("You chose this column twice. Choose another."))
+            taken.add(heading)
+
+    @property
+    def arguments(self) -> dict[str, Any]:
+        """The answer. What was not asked stays as it was found."""
+        said = self.question.columns | self.cleaned_data
+        return {
+            "matching": Matching(
+                {name: said[name] for name in FIELDS if said.get(name) or name in self.question.columns},
+                said.get("institution", ""),
+            )
+        }
 
 
 class WordsForm(RefusableForm):
@@ -202,6 +249,18 @@ class RankingSearch(forms.Form):
         self.fields["institucion"] = forms.ChoiceField(label=_("Institution"), choices=choices, required=False)
         self.has_choice = bool(named)
         self.chosen = named.get(data.get("institucion"), ("", tallies[0]))[1]
+
+
+def _ask_institution(place: Jurisdiction) -> forms.ChoiceField:
+    return forms.ChoiceField(
+        label=_("Institution that received them"),
+        help_text=_("For one office's own register: the rows that name no institution count for this one."),
+        choices=[
+            ("", _("The file says it")),
+            *((one.name, one.name) for one in institutions_of(place, is_internal=True)),
+        ],
+        required=False,
+    )
 
 
 def _name_tallies(tallies: Iterable[RequestTally]) -> list[tuple[int, str, RequestTally]]:

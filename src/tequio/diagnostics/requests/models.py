@@ -46,6 +46,8 @@ class RequestImport(models.Model):
     # While it waits for a worker: the SHA-256 of its sealed bytes, and the salt without which they never open again.
     sealed = models.CharField(max_length=64, blank=True)
     salt = models.CharField(max_length=64, blank=True)
+    # Sealed like the file, and erased with it: what is asked about its columns, or what was answered.
+    matching = models.TextField(blank=True, default="")
     # The terms that were looked for.
     terms = models.JSONField(default=list)
     read = models.PositiveIntegerField(default=0)
@@ -69,6 +71,11 @@ class RequestImport(models.Model):
     @property
     def is_moving(self) -> bool:
         return self.stage in MOVING
+
+    @property
+    def is_asking(self) -> bool:
+        """Whether it failed for its columns, and keeps its file until somebody matches them."""
+        return self.stage == Stage.FAILED and bool(self.matching)
 
     @property
     def is_done(self) -> bool:

@@ -2,12 +2,16 @@
 
 from __future__ import annotations
 
+import json
 from base64 import urlsafe_b64encode
 from collections.abc import Iterable, Iterator
+from dataclasses import asdict
 from typing import IO
 
 from cryptography.fernet import Fernet, InvalidToken
 from django.utils.crypto import salted_hmac
+
+from tequio.diagnostics.requests.imports.columns import Matching
 
 _PIECE = 1 << 18
 
@@ -28,6 +32,19 @@ def open_pieces(salt: str, lines: Iterable[bytes]) -> Iterator[bytes]:
             return
         yield piece
     raise InvalidToken
+
+
+def seal_matching(salt: str, matching: Matching | None) -> str:
+    """Seal a question or its answer under the key of their file: a heading may hold anything."""
+    return _derive_cipher(salt).encrypt(json.dumps(asdict(matching)).encode()).decode() if salt and matching else ""
+
+
+def open_matching(salt: str, sealed: str) -> Matching | None:
+    """Return it again; None if there is none, or the site has another key."""
+    try:
+        return Matching(**json.loads(_derive_cipher(salt).decrypt(sealed)))
+    except InvalidToken:
+        return None
 
 
 def _derive_cipher(salt: str) -> Fernet:

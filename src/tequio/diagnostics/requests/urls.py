@@ -16,6 +16,7 @@ urlpatterns = [
     re_path(rf"{_ALL}preparar/$", working.show_workbench, name="request_workbench"),
     re_path(rf"{_ALL}importar/$", working.import_export, name="import_requests"),
     re_path(rf"{_ALL}importaciones/{_ID}/$", working.show_import, name="request_import"),
+    re_path(rf"{_ALL}importaciones/{_ID}/columnas/$", working.match_columns, name="request_columns"),
     re_path(rf"{_ALL}importaciones/{_ID}/deshacer/$", working.undo_import, name="undo_requests"),
     re_path(rf"{_ALL}instituciones/$", working.decide_addressees, name="request_addressees"),
     re_path(rf"{_ALL}vocabulario/$", working.extend_vocabulary, name="request_vocabulary"),

@@ -50,22 +50,36 @@ class ReportState(models.TextChoices):
     WITHDRAWN = "withdrawn", pgettext_lazy("report on requests", "Withdrawn")
 
 
-# The only columns that are read, as the exports of the Plataforma Nacional de Transparencia and of Infomex call them:
-# without accents, spaces or small words. Where a file has several of one kind, the first of these counts.
+# The only columns that are read, as the Plataforma Nacional de Transparencia, Infomex and offices' registers call them:
+# without accents, spaces or small words. Where a row has several of one kind, the first of these with a value counts.
 HEADINGS = {
-    "folio": "folio nofolio nfolio dsfolio numerofolio numfolio foliosolicitud foliopnt",
+    "folio": "folio nofolio nfolio dsfolio numerofolio numfolio foliosolicitud foliopnt foliosisai folioinfomex "
+    "nofoliosolicitud numerofoliosolicitud nofoliopnt numerofoliopnt nosolicitud nsolicitud numsolicitud "
+    "numerosolicitud foliointerno idsolicitud",
     "day": "fechasolicitud fecharecepcion fechaoficialrecepcion fecharecepcionoficial fechaenvio fechaingreso "
-    "fechapresentacion fecha",
-    "addressee": "dependencia institucion nombresujetoobligado sujetoobligado",
+    "fechapresentacion fecharecepcionsolicitud fechapresentacionsolicitud fechaingresosolicitud fechayhorarecepcion "
+    "fecharecibido fechainiciotramite fecharegistro fechacaptura fecha",
+    "addressee": "dependencia institucion nombresujetoobligado sujetoobligado sujetosobligados dependenciaoentidad "
+    "nombredependencia nombreinstitucion entepublico enteobligado",
     "text": "descripcionsolicitud descripcion detallesolicitud informacionsolicitada informacionrequerida "
-    "textosolicitud solicitud",
-    "kind": "tiposolicitud tipo",
+    "textosolicitud sintesissolicitud resumensolicitud contenidosolicitud extractosolicitud informacionquesolicita "
+    "descripcioninformacionsolicitada solicitudinformacion solicitud requerimiento pregunta sintesis asunto",
+    "kind": "tiposolicitud tipo tipoderecho",
+}
+NEEDED = ("folio", "day", "addressee", "text")
+FIELDS = {
+    "folio": pgettext_lazy("column of requests", "Folio"),
+    "day": pgettext_lazy("column of requests", "Date received"),
+    "addressee": pgettext_lazy("column of requests", "Institution"),
+    "text": pgettext_lazy("column of requests", "Description"),
+    "kind": pgettext_lazy("column of requests", "Kind of request"),
 }
 # In the kind of a request, these mean the rights over one's own data (ARCO).
 PERSONAL = frozenset({"personales", "arco", "arcop", "dp", "rectificacion", "cancelacion", "oposicion", "portabilidad"})
 FIRST_YEAR = 2002  # of Mexico's first laws of access to information
 
 MOVING = (Stage.WAITING, Stage.READING)
+OF_COLUMNS = (Failure.HEADINGS, Failure.EMPTY)  # matching them may mend these
 LONGEST_WAIT, LONGEST_SILENCE = timedelta(hours=12), timedelta(minutes=30)
 AT_ONCE = 2000  # rows in one transaction
 MOST_ROWS, MOST_TABLES, MOST_ADDRESSEES = 2_000_000, 500, 5000

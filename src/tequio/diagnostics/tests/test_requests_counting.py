@@ -268,6 +268,7 @@ def test_nobody_but_the_coordination_works_on_them(world: SimpleNamespace, at: d
     for act, said in (
         (actions.open_import, place),
         (actions.undo_import, {"batch": RequestImport.objects.get()}),
+        (actions.match_columns, {"batch": RequestImport.objects.get(), "matching": ""}),
         (actions.save_topic, place | {"name": "Agua", "words": ["agua"]}),
         (actions.remove_topic, {"topic": RequestTopic.objects.get()}),
         (actions.dismiss_suggestion, place | {"name": ""}),

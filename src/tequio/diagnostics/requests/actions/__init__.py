@@ -5,6 +5,7 @@ from tequio.diagnostics.requests.actions.importing import (
     clear_rows,
     end_import,
     keep_rows,
+    match_columns,
     open_import,
     undo_import,
 )
@@ -30,6 +31,7 @@ __all__ = [
     "end_import",
     "extend_vocabulary",
     "keep_rows",
+    "match_columns",
     "open_import",
     "remove_topic",
     "save_report",

@@ -7,6 +7,7 @@ from datetime import datetime
 
 from django.db import transaction
 from django.db.models import Exists, OuterRef
+from django.utils.translation import gettext as _
 
 from tequio.diagnostics.requests import policies
 from tequio.diagnostics.requests.events import RequestImportMoved
@@ -17,19 +18,20 @@ from tequio.diagnostics.requests.vocab import AT_ONCE, MOST_PLACES, Cause, Failu
 from tequio.files import actions as files
 from tequio.kit.actor import Actor
 from tequio.kit.locking import reload_row
-from tequio.kit.policy import require
+from tequio.kit.policy import Refused, require
 from tequio.people.models import Jurisdiction
 from tequio.record.actions import audit
 
 
 @transaction.atomic
 def open_import(
-    *, jurisdiction: Jurisdiction, sealed: str = "", salt: str = "", actor: Actor, at: datetime
+    *, jurisdiction: Jurisdiction, sealed: str = "", salt: str = "", actor: Actor, at: datetime, matching: str = ""
 ) -> RequestImport:
     """Open an import, of sealed bytes that wait for a worker or of a file of this machine."""
     require(policies.can_keep_requests(actor, jurisdiction))
     RequestRules.objects.get_or_create(jurisdiction=jurisdiction)
-    return _save_import(RequestImport(jurisdiction=jurisdiction, begun_at=at, sealed=sealed, salt=salt), actor, at)
+    batch = RequestImport(jurisdiction=jurisdiction, begun_at=at, sealed=sealed, salt=salt, matching=matching)
+    return _save_import(batch, actor, at)
 
 
 @transaction.atomic
@@ -88,14 +90,33 @@ def keep_rows(
 
 
 @transaction.atomic
-def end_import(*, batch: RequestImport, failure: str = "", actor: Actor, at: datetime) -> RequestImport:
-    """End an import: all its rows count from now on or, with a failure, none ever does."""
+def end_import(
+    *, batch: RequestImport, failure: str = "", actor: Actor, at: datetime, question: str = ""
+) -> RequestImport:
+    """End an import: all its rows count from now on or, with a failure, none ever does.
+
+    One that fails with a sealed `question` keeps its file, until it is answered or ended again.
+    """
     batch = _lock_import(batch)
     require(policies.can_keep_requests(actor, batch.jurisdiction))
-    if not batch.is_moving:
+    if batch.is_moving:
+        batch.failure = failure or ("" if batch.taken else Failure.EMPTY)
+        batch.stage = Stage.FAILED if batch.failure else Stage.DONE
+    elif not batch.is_asking:
         return batch
-    batch.failure = failure or ("" if batch.taken else Failure.EMPTY)
-    batch.stage = Stage.FAILED if batch.failure else Stage.DONE
+    batch.matching = question if batch.sealed else ""
+    return _save_import(batch, actor, at)
+
+
+@transaction.atomic
+def match_columns(*, batch: RequestImport, matching: str, actor: Actor, at: datetime) -> RequestImport:
+    """Let the file of an import that asks wait for a new reading, with the sealed answer."""
+    batch = _lock_import(batch)
+    require(policies.can_keep_requests(actor, batch.jurisdiction))
+    if not batch.is_asking or batch.requests.exists():
+        raise Refused(None, _("This file no longer waits for an answer. Import it again."))
+    batch.stage, batch.failure, batch.matching, batch.skipped = Stage.WAITING, "", matching, {}
+    batch.read = batch.taken = batch.known = batch.personal = batch.unsorted = 0
     return _save_import(batch, actor, at)
 
 
@@ -104,7 +125,7 @@ def undo_import(*, batch: RequestImport, actor: Actor, at: datetime) -> RequestI
     """Stop an import, or take it back. What other files brought too goes on counting."""
     batch = _lock_import(batch)
     require(policies.can_keep_requests(actor, batch.jurisdiction))
-    if batch.stage in (Stage.FAILED, Stage.UNDONE):
+    if batch.stage in (Stage.FAILED, Stage.UNDONE) and not batch.is_asking:
         return batch
     batch.stage = Stage.UNDONE
     return _save_import(batch, actor, at)
@@ -132,9 +153,9 @@ def _lock_import(batch: RequestImport) -> RequestImport:
 
 
 def _save_import(batch: RequestImport, actor: Actor, at: datetime) -> RequestImport:
-    if batch.sealed and not batch.is_moving:
+    if batch.sealed and not batch.is_moving and not batch.is_asking:
         files.drop_bytes(hashes=[batch.sealed], actor=actor, at=at)
-        batch.sealed = batch.salt = ""
+        batch.sealed = batch.salt = batch.matching = ""
     batch.moved_at, place = at, batch.jurisdiction.urn
     batch.save()
     audit(RequestImportMoved(tenant=place, subject=place, batch=batch.public_id, stage=batch.stage), actor=actor, at=at)

@@ -10,25 +10,16 @@ from datetime import date
 from functools import lru_cache
 from html import unescape
 
-from tequio.diagnostics.requests.imports.tables import Unfit
+from tequio.diagnostics.requests.imports.cells import Unfit, read_day, read_folio
 from tequio.diagnostics.requests.vocab import FIRST_YEAR, MOST_ADDRESSEES, PERSONAL, Cause, Failure
 from tequio.diagnostics.requests.words import Sieve, make_mark, outline_name
 from tequio.diagnostics.vocab import LONGEST_LINE
-from tequio.kit.month import Precision
-from tequio.kit.serial import DATE, as_iso
 from tequio.kit.words import split_words
 from tequio.people.models import Institution, Jurisdiction
 from tequio.people.queries import InstitutionNames
 from tequio.people.vocab import Level
-from tequio.planreader.single_date import read_when
-from tequio.tables.kinds.days import SERIAL
 from tequio.tables.mexico.areas import find_state_key, read_territory
 
-_HOUR = re.compile(r"[T ,]+\d{1,2}:\d\d.*")
-_MONTH_FIRST = re.compile(r"(0?[1-9]|1[0-2])[/.-](1[3-9]|2\d|3[01])[/.-](\d\d){1,2}")
-_YEAR_FIRST = re.compile(r"^(\d{4})[/.]?(\d\d)[/.]?(\d\d)$")
-_ROUNDED = re.compile(r"\d([.,]\d+)?[eE]\+\d+")
-_NO_DECIMALS = re.compile(r"[.,]0{1,2}$")
 # As the platform ends a name: Secretaría de Cultura (SC).
 _ACRONYM = re.compile(r"\([A-Z* ]+\)$")
 _SHORTEST_NATIONAL = 9  # digits of a folio that holds its institution and its year, without the zeros before it
@@ -67,19 +58,20 @@ class RowReader:
         """Return what is kept of a row, or why it is not taken. Raises Unfit if no row can be trusted."""
         if cells is None:
             return Cause.TABLE
-        folio = "".join(split_words(_NO_DECIMALS.sub("", cells["folio"][:LONGEST_LINE]))).lstrip("0")
-        if set(folio).isdisjoint("123456789"):  # also N/A and #DIV/0!
-            return Cause.FOLIO
-        if _ROUNDED.fullmatch(cells["folio"]):
-            return Cause.ROUNDED
-        day = _read_request_day(_HOUR.sub("", cells["day"][:60]))
+        folio = read_folio(cells["folio"])
+        if isinstance(folio, Cause):
+            return folio
+        day = read_day(cells["day"])
         if day is None or day.year < FIRST_YEAR or day > self._today:
             return Cause.UNTIMELY if day else Cause.DAY
         if not cells["addressee"]:
             return Cause.ADDRESSEE
         addressee = self._find_addressee(cells["addressee"][: 2 * LONGEST_LINE], row)
         if not folio.isdigit() or len(folio) < _SHORTEST_NATIONAL:
-            folio = f"{folio} {addressee.mark} {day.year}"
+            folio = f"{folio} {addressee.mark} {day.year}{cells.get('series', '')}"
+        if not addressee.institution and "parent" in cells:  # “Dependencia” may be a desk of the “Sujeto obligado”
+            parent = self._find_addressee(cells["parent"][: 2 * LONGEST_LINE], row)
+            addressee = parent if parent.institution else addressee
         is_personal = _is_personal(cells.get("kind", "")[:LONGEST_LINE])
         terms = "" if is_personal else self._sieve.sift(_undo_entities(cells["text"]))
         return Sifted(make_mark(self._secret, folio), addressee, day, is_personal, terms)
@@ -115,16 +107,3 @@ def _undo_entities(text: str) -> str:
 @lru_cache(maxsize=64)
 def _is_personal(kind: str) -> bool | None:
     return not PERSONAL.isdisjoint(split_words(kind)) if kind else None
-
-
-@lru_cache(maxsize=8192)
-def _read_request_day(text: str) -> date | None:
-    if _MONTH_FIRST.fullmatch(text):  # then 03/04 of the same file is not what it seems
-        raise Unfit(Failure.MONTH_FIRST)
-    if re.fullmatch(SERIAL, text):
-        text = as_iso(text[:5], DATE) or text
-    try:
-        found = read_when(_YEAR_FIRST.sub(r"\1-\2-\3", text))
-    except ValueError:
-        return None
-    return found.on if found.precision == Precision.DAY else None

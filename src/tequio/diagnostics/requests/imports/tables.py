@@ -2,16 +2,18 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterator, Mapping
+import re
+from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import replace
 from itertools import chain, islice
 from pathlib import Path
 from shutil import copyfileobj
 
+from tequio.diagnostics.requests.imports.cells import Unfit
+from tequio.diagnostics.requests.imports.columns import ColumnFinder, Row, is_personal_sheet
 from tequio.diagnostics.requests.imports.loose import read_loose
-from tequio.diagnostics.requests.vocab import HEADINGS, MOST_PLACES, MOST_ROWS, MOST_TABLES, Failure
-from tequio.diagnostics.requests.words import join_heading
+from tequio.diagnostics.requests.vocab import MOST_PLACES, MOST_ROWS, MOST_TABLES, Failure
 from tequio.kit.zips import METHODS
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 from tequio.tables.reading import archive, jsonlines, jsons
@@ -22,51 +24,44 @@ from tequio.tables.reading.raw import read_cells
 from tequio.tables.reading.sniffing import Kind, kind_of
 from tequio.tables.reading.xlsx import Xlsx
 
-_Table = Iterator[tuple[int, Mapping[int, str | None]]]
+_Table = Iterator[tuple[int, Row]]
 _LIMITS = replace(DEFAULT, most_cells=25 * MOST_ROWS)
+_JSON_KEY = re.compile("folio|solicitud|fecha", re.I)
 _ABOVE_HEADER = 50  # rows
 _SHEET_ROWS = 1_050_000  # a little more than a sheet of Excel holds
 
 
-class Unfit(Exception):
-    """A file of which nothing is taken. It says why by a code, for the engine's own sentences may quote the file."""
-
-    def __init__(self, failure: Failure) -> None:
-        super().__init__(failure.value)
-        self.failure = failure
-
-
 def read_export(
-    path: Path, scratch: Path, pause: Callable[[], None] | None = None
+    path: Path, scratch: Path, pause: Callable[[], None] | None = None, finder: ColumnFinder | None = None
 ) -> Iterator[tuple[str, dict[str, str] | None]]:
     """Yield the place of each row (17; 2:17 in the second table) with its cells; None in a table of something else."""
-    has_header = False
+    has_header, finder = False, finder or ColumnFinder()
     try:
-        for count, table in enumerate(_list_tables(path, scratch, replace(_LIMITS, pause=pause)), start=1):
+        for count, (sheet, table) in enumerate(_list_tables(path, scratch, replace(_LIMITS, pause=pause)), start=1):
             if count > MOST_TABLES:
                 raise Unfit(Failure.TOO_LARGE)
-            for number, cells in _pick_cells(table):
+            for number, cells in _pick_cells(table, finder, is_personal_sheet(sheet)):
                 has_header = has_header or cells is not None
                 if cells != {}:
                     yield f"{count}:{number}" if count > 1 else str(number), cells
     except Unreadable as error:
         causes = {"empty": Failure.EMPTY, "too-big": Failure.TOO_LARGE, "too-large": Failure.TOO_LARGE}
         raise Unfit(causes.get(error.code, Failure.UNREADABLE)) from None
-    if not has_header:
+    if not has_header or finder.missing:
         raise Unfit(Failure.HEADINGS)
 
 
-def _pick_cells(table: _Table) -> Iterator[tuple[int, dict[str, str] | None]]:
+def _pick_cells(table: _Table, finder: ColumnFinder, is_personal: bool) -> Iterator[tuple[int, dict[str, str] | None]]:
     """Yield the header as no cells, and then the rows below it. Of a table without one, only the first rows."""
     above = []
     for number, row in table:
-        if columns := _find_columns(row):
+        if columns := finder.find_columns(row):
             yield number, {}
             for count, (below, cells) in enumerate(table):
                 if count > MOST_ROWS:
                     raise Unfit(Failure.TOO_LARGE)
                 if cells != row and any(one and one.strip() for one in cells.values()):
-                    yield below, {name: (cells.get(at) or "").strip() for name, at in columns.items()}
+                    yield below, finder.pick_cells(cells, columns, is_personal)
             return
         above.append(number)
         if len(above) > _ABOVE_HEADER:
@@ -75,13 +70,7 @@ def _pick_cells(table: _Table) -> Iterator[tuple[int, dict[str, str] | None]]:
     yield from ((number, None) for number in islice(numbers, MOST_PLACES))
 
 
-def _find_columns(row: Mapping[int, str | None]) -> dict[str, int]:
-    written = {join_heading(text or ""): at for at, text in sorted(row.items(), reverse=True)}
-    found = {name: written[one] for name, known in HEADINGS.items() for one in known.split()[::-1] if one in written}
-    return found if set(HEADINGS) - set(found) <= {"kind"} else {}
-
-
-def _list_tables(path: Path, scratch: Path, limits: Limits) -> Iterator[_Table]:
+def _list_tables(path: Path, scratch: Path, limits: Limits) -> Iterator[tuple[str, _Table]]:
     if kind_of(path) is not Kind.ZIP:
         yield from _open_tables(path, scratch, limits)
         return
@@ -96,14 +85,14 @@ def _list_tables(path: Path, scratch: Path, limits: Limits) -> Iterator[_Table]:
         (scratch / "member").unlink()
 
 
-def _open_tables(path: Path, scratch: Path, limits: Limits) -> Iterator[_Table]:
+def _open_tables(path: Path, scratch: Path, limits: Limits) -> Iterator[tuple[str, _Table]]:
     kind = kind_of(path)
     if kind in (Kind.XLSX, Kind.ODS):
         _refuse_long_sheets(path)
     if kind in (Kind.JSON, Kind.NDJSON):
-        yield _read_json(_recode_json(path, scratch), kind)
+        yield "", _read_json(_recode_json(path, scratch), kind)
     else:
-        yield from (iter(grid) for _tab, grid in read_cells(path, scratch=scratch, limits=limits))
+        yield from ((tab.name, iter(grid)) for tab, grid in read_cells(path, scratch=scratch, limits=limits))
 
 
 def _refuse_long_sheets(path: Path) -> None:
@@ -136,7 +125,7 @@ def _recode_json(path: Path, scratch: Path) -> Path:
 
 def _read_json(path: Path, kind: Kind) -> _Table:
     with open_json(path) as file, suppress(UnicodeError):  # the engine reads a whole file to learn its keys
-        if "folio" not in file.read(1 << 20).lower() and file.read(1):
+        if not _JSON_KEY.search(file.read(1 << 20)) and file.read(1):
             return iter([(1, {})])
     try:
         sheet = (jsons.read if kind is Kind.JSON else jsonlines.read)(path, limits=_LIMITS)

@@ -14,9 +14,10 @@ from django.utils.translation import gettext as _
 from django.views.decorators.http import require_POST, require_safe
 
 from tequio.diagnostics.requests import actions, forms, policies, tasks
-from tequio.diagnostics.requests.models import RequestTopic
+from tequio.diagnostics.requests.models import RequestImport, RequestTopic
 from tequio.diagnostics.requests.queries import counting
-from tequio.diagnostics.requests.vocab import NAMES_AT_ONCE
+from tequio.diagnostics.requests.sealing import open_matching
+from tequio.diagnostics.requests.vocab import FIELDS, NAMES_AT_ONCE
 from tequio.diagnostics.requests.words import read_groups
 from tequio.kit.clock import now
 from tequio.kit.policy import require
@@ -48,21 +49,35 @@ def show_workbench(request: Request) -> HttpResponse:
 def import_export(request: Request) -> HttpResponse:
     """Take an export, and lead to the page that tells how far it is."""
     queue = partial(tasks.queue_import, jurisdiction=_require_keeper(request))
-    form, title = forms.ExportForm(posted(request), request.FILES or None), _("Import requests")
+    form = forms.ExportForm(posted(request), request.FILES or None, place=request.jurisdiction)
     lede = _(
-        "Upload the file as the National Transparency Platform gives it. For each request we keep its date, its "
-        "institution and words from the vocabulary. Its text, its folio and the file are not kept."
+        "Upload the file of the National Transparency Platform, or an office's own register. For each request we keep "
+        "its date, its institution and words from the vocabulary. Its text, its folio and the file are not kept."
     )
+    title, back = _("Import requests"), link_workbench(request)
+    return answer_form(
+        request, form, queue, title=title, lede=lede, button=title, back=back, names_people=True, then=_follow_import
+    )
+
+
+@login_required
+def match_columns(request: Request, public_id: str) -> HttpResponse:
+    """Say which columns a file lacks and which it has, and ask to match them."""
+    place = _require_keeper(request)
+    batch = get_object_or_404(place.request_imports, public_id=public_id)
+    if not batch.is_asking or not (question := open_matching(batch.salt, batch.matching)):
+        return redirect(batch)
     return answer_form(
         request,
-        form,
-        queue,
-        title=title,
-        lede=lede,
-        button=title,
+        forms.ColumnsForm(posted(request), place, question),
+        partial(tasks.queue_again, batch=batch),
+        title=_("Whose requests are these?") if question.missing == ["addressee"] else _("Match the columns"),
         back=link_workbench(request),
-        names_people=True,
-        then=lambda batch: redirect(f"{batch.get_absolute_url()}?sola=1"),
+        then=_follow_import,
+        template="diagnostics/requests/columns.html",
+        batch=batch,
+        missing=[FIELDS[name] for name in question.missing],
+        headings=question.headings,
     )
 
 
@@ -72,6 +87,8 @@ def show_import(request: Request, public_id: str) -> HttpResponse:
     """Show how far an import is, or what came of it; `?sola=1` looks again by itself."""
     place = _require_keeper(request)
     batch = get_object_or_404(place.request_imports, public_id=public_id)
+    if batch.is_asking and open_matching(batch.salt, batch.matching):
+        return redirect("diagnostics:request_columns", place.slug, public_id)
     warnings = list_warnings(place) if batch.is_done else []
     days = counting.find_days(batch) if batch.is_done else {}
     answer = page(request, "diagnostics/requests/import.html", batch=batch, days=days, warnings=warnings)
@@ -172,6 +189,10 @@ def list_warnings(place: Jurisdiction) -> list[Link]:
         says = _("Names of institutions that wait for your decision: %(n)s.") % {"n": count}
         found.append(Link(says, reverse("diagnostics:request_addressees", args=[place.slug])))
     return found
+
+
+def _follow_import(batch: RequestImport) -> HttpResponse:
+    return redirect(f"{batch.get_absolute_url()}?sola=1")
 
 
 def _require_keeper(request: Request) -> Jurisdiction:
