@@ -57,6 +57,7 @@ class Column:
     common: tuple[tuple[str, int], ...] = ()
     spellings: tuple[tuple[str, ...], ...] = ()  # groups of categories that differ in capitals, accents or spaces
     ways: tuple[str, ...] = ()  # of writing its values, with 9 for every digit
+    misspelt: int = 0  # cells that have another than the commonest of those spellings
 
     @property
     def share(self) -> float:
@@ -109,6 +110,7 @@ class Profile:
     def _profile_column(self, on: Engine, checked: Checked, name: str) -> Column:
         told, few = checked.measured[name], checked.few.get(name)
         counted = _count_categories(on, name, few) if few and told["distinct"] <= MOST_CATEGORIES else []
+        spellings, times = _spellings(counted), dict(counted)
         return Column(
             name=name,
             reading=self.readings.get(name, TEXT),
@@ -125,8 +127,9 @@ class Profile:
             mangled=int(told.get("mangled", 0)),
             far=int(told.get("far", 0)),
             common=tuple(counted[:MOST_COMMON]),
-            spellings=_spellings(counted),
+            spellings=spellings,
             ways=self.ways.get(name, ()),
+            misspelt=sum(times[one] for ways in spellings for one in ways if one.strip() != ways[0].strip()),
         )
 
 

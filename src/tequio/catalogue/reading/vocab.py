@@ -44,3 +44,20 @@ FILES = {
     "rows.parquet": (_("Numbers of the rows"), _("The number of each row in the uploaded file.")),
     "cells.parquet": (_("Cells without a value"), _("What was in the cells that could not be read.")),
 }
+# On a page, “CSV” is the file that is safe to open.
+OFFERED = FILES | {
+    MARKED_CSV: (
+        "CSV",
+        _(
+            "It opens with its accents, and no text runs as a formula. Excel shows up to 1,048,576 rows. "
+            "Import codes as text, or they lose their leading zeros."
+        ),
+    ),
+    "csv": (
+        _("Exact CSV"),
+        _(
+            "For programs and to verify its fingerprint: UTF-8, commas, dates as 2023-05-31. A spreadsheet would run "
+            "the texts that begin as formulas do."
+        ),
+    ),
+}

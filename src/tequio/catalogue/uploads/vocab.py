@@ -65,6 +65,7 @@ ADVICE = {
     "written-several-ways": _("Choose one spelling and use “Find and replace”, or each will be counted separately."),
     "rows-repeated": _("If they are the same record twice, delete the repeated rows."),
     "key-nearly": _("Sort your file by that column to find them, and correct or delete those rows."),
+    "formula-in-cells": _("If it is only text, you may leave it. If you do not know who wrote it, look at it first."),
     "empty-column": _("Fill it in, or delete the column."),
     "short-rows": _("Check whether a separator is missing in those rows."),
     "merged-quantity": _(

@@ -31,6 +31,7 @@ from tequio.tables.reports import differing, mending
 from tequio.tables.store import casting, files, screening
 from tequio.tables.store.diff import diff
 from tequio.tables.store.exporting import as_csv
+from tequio.tables.store.formulas import find_formulas
 from tequio.tables.store.publishing import Version, publish
 from tequio.tables.store.roles import KEY, find_repeated_key, find_roles
 from tequio.tables.store.scores import tell_quality, tell_scores
@@ -131,6 +132,8 @@ def prepare_version(
         if not any(one["role"] == KEY for one in columns):
             repeated = find_repeated_key(opened, [one["name"] for one in columns])
             version = replace(version, findings=(*version.findings, *repeated))
+        formulas = find_formulas(opened, version, has_rows=not screened.is_treated)
+        version = replace(version, findings=(*version.findings, *formulas))
         preview = [list(map(_cell_text, row)) for row in opened.execute(f"FROM data LIMIT {_PREVIEW}").fetchall()]
         key = list(asked.key) or [one["name"] for one in columns if one["role"] == KEY]
         tell("comparing")

@@ -20,7 +20,7 @@ from tequio.kit.days import write_day
 from tequio.record import queries as record
 from tequio.tables.query.writing import MOST_SHEET_ROWS
 
-_BESIDE = (Shape.ROWS, Shape.CELLS)
+_BESIDE = (Shape.CSV, Shape.ROWS, Shape.CELLS)
 _QUOTED = re.compile(r"(?<=[«“])[^»”]+(?=[»”])")  # a column, as a finding names it
 
 
@@ -46,15 +46,15 @@ def fits_workbook(version: Version, *, width: int, size: int) -> bool:
 
 
 def offer_files(version: Version, *, width: int) -> dict[str, list[Offer]]:
-    """Return the `files` of a version, first the one for spreadsheets, and those `beside` its Parquet; one query."""
+    """Return the `files` of a version, where no text is a formula, and those `beside`, for programs; one query."""
     stored = {one.shape: one for one in version.distributions.all()}
-    sheet = vocab.XLSX if fits_workbook(version, width=width, size=stored[Shape.CSV].size) else vocab.MARKED_CSV
-    endings = {"files": (sheet, Shape.CSV, vocab.JSON, Shape.PARQUET), "beside": _BESIDE}
+    book = [vocab.XLSX] * fits_workbook(version, width=width, size=stored[Shape.CSV].size)
+    endings = {"files": (*book, vocab.MARKED_CSV, vocab.JSON, Shape.PARQUET), "beside": _BESIDE}
     return {name: [_offer_file(version, one, stored.get(one)) for one in some] for name, some in endings.items()}
 
 
 def _offer_file(version: Version, ending: str, stored: Distribution | None) -> Offer:
-    name, serves = vocab.FILES[ending]
+    name, serves = vocab.OFFERED[ending]
     return Offer(str(name), str(serves), locate_file(version, ending), stored)
 
 

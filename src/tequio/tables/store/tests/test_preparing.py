@@ -16,3 +16,30 @@ def test_repeated_folios_are_told_and_an_unread_cell_is_no_value(tmp_path: Path)
     (repeated,) = (one for one in told["findings"] if one["code"] == "key-nearly")
     assert "pero 2 filas repiten" in repeated["text"]["es"]
     assert [(one["good"], one["all"]) for one in told["scores"] if one["family"] == "contextual"] == [(199, 200)]
+
+
+def test_everybody_is_told_the_quality_of_the_table_and_its_sender_also_what_was_mended(tmp_path: Path) -> None:
+    rows = [f"{'SALUD' if n == 3 else 'Salud'},{'mujer' if n == 4 else 'Mujer'}, {n * n} ,Año {n}" for n in range(20)]
+    text = "\n".join(["Informe anual,,,", ",,,", "tema,grupo,monto,nota", *rows, "Total,,2470,"])
+    (file := tmp_path / "datos.csv").write_text(text, encoding="cp1252")
+
+    made = prepare_version(file, tmp_path)
+
+    mended = {"spaces-at-ends", "not-utf-8", "header-below-title", "totals-row"}
+    assert mended <= {one["code"] for one in made.report["findings"]}
+    assert [one["code"] for one in made.quality["findings"]] == ["written-several-ways"] * 2
+    assert [one["points"] for one in made.quality["scores"]] == [100, 100, 100, 97]
+    assert made.report["scores"] == made.quality["scores"]
+
+
+def test_the_review_names_the_column_and_rows_of_what_a_spreadsheet_would_run(tmp_path: Path) -> None:
+    notes = ["bien", "=1+1", "-5", "-", "@SUM(A1)", "-$1 ", "+A1", "-2+3", "a=b", "-3.5%", "---"]
+    rows = [f"{note},{-n},x{n}" for n, note in enumerate(notes)]
+    (file := tmp_path / "datos.csv").write_text("\n".join(["Informe,,", ",,", "nota,+/- saldo,-", *rows]))
+
+    found = [one for one in prepare_version(file, tmp_path).report["findings"] if one["code"].startswith("formula")]
+
+    assert [(one["code"], one["column"], [at["row"] for at in one["examples"]]) for one in found] == [
+        ("formula-in-header", "+/- saldo", []),
+        ("formula-in-cells", "nota", [5, 8, 10, 11]),
+    ]
