@@ -1,6 +1,7 @@
 """What a cell's number format means, where the stored number does not say it: a date, zeros in front, a currency.
 
-The codes are those of ECMA-376 part 1, 18.8.30 and 18.8.31. Only the first section counts, that of positive numbers.
+The codes are those of ECMA-376 part 1, 18.8.30 and 18.8.31. The first section, that of positive numbers,
+says how a number is read; any section may show something else than is stored.
 """
 
 from __future__ import annotations
@@ -12,8 +13,11 @@ from typing import NamedTuple
 from tequio.kit import serial
 
 PERCENT = "%"
+HIDDEN, SCALED, SIGNED, WORDS = "hidden", "scaled", "signed", "words"  # what is shown in place of a number
 _LONGEST = 255  # characters of a format that a spreadsheet takes
-_TOKEN = re.compile(r'"[^"]*"?|\\.|[_*].|\[[^\]]*\]|general|.', re.IGNORECASE | re.DOTALL)
+_TOKEN = re.compile(r'"[^"]*"?|\\.|[_*].|\[[^\]]*\]|general|est[aá]ndar|standard|.', re.IGNORECASE | re.DOTALL)
+_GENERAL = {"general", "estándar", "estandar", "standard"}
+_CONDITION = re.compile(r"\[[<>=]")
 _CURRENCY = re.compile(
     r"(?<![A-Za-z])(?:MX[NP]|USD|EUR|COP|CLP|ARS|UYU|DOP|CUP|PEN|BOB|PYG|GTQ|HNL|NIO|CRC|PAB|VE[SF]|BRL|CAD|GBP|JPY|CNY"
     r"|CHF|UDIS?|UF|UMAS?|M\.N\.|Bs|Gs|(?i:d[oó]lares|dlls?|euros|pesos))(?![A-Za-z])|[A-Z]{0,3}\$[A-Z]?|[€£¥₡₲]|S/"
@@ -46,6 +50,14 @@ class Format(NamedTuple):
     unit: str = ""
     zeros: int = 0  # the digits that a code has at least
     around: tuple[str, ...] = ()
+    shows: str = ""  # HIDDEN, SCALED, SIGNED or WORDS
+    negative: str = ""  # the same of numbers below zero, where that differs
+    label: str = ""  # words beside the number that are no currency: kg
+    hides_text: bool = False
+
+    def for_number(self, number: str) -> Format:
+        """Return the format as it applies to one number."""
+        return self._replace(shows=self.negative) if self.negative and number.startswith("-") else self
 
     def pad(self, number: str) -> str:
         """Return a whole number as its code is shown; any other as it is."""
@@ -73,12 +85,43 @@ def read_format(code: str) -> Format:
     if kind := serial.kind_of_format(code[:_LONGEST]):
         return Format(kind)
     tokens = _TOKEN.findall(code[:_LONGEST])
-    first = tokens[: tokens.index(";")] if ";" in tokens else tokens
-    if PERCENT in first:
-        return Format(unit=PERCENT)
-    if unit := _find_currency(first):
-        return Format(unit=unit)
-    return _read_code(first)
+    sections: list[list[str]] = [[]]
+    for token in tokens:
+        if token == ";":  # noqa: S105
+            sections.append([])
+        else:
+            sections[-1].append(token)
+    first = sections[0]
+    unit = PERCENT if PERCENT in first else _find_currency(first)
+    shown = Format(unit=unit) if unit else _read_code(first)
+    if not code.strip():
+        return shown
+    words = "" if unit or shown.zeros else " ".join("".join(map(_find_words, first)).split())
+    shows, hides_text = _judge_section(first), len(sections) > 3 and "@" not in sections[3]
+    negative = _judge_section(sections[1], is_negative=True) if sections[1:] and "@" not in sections[1] else ""
+    if any(_CONDITION.match(token) for token in tokens):  # sections are not by sign then
+        others = (_judge_section(one) for one in sections[:3] if not {"[<0]", "[=0]", "[<=0]"} & set(one))
+        shows, negative = next((one for one in others if one in {WORDS, SCALED}), ""), ""
+    label = words[:20] if not shows and re.search(r"[^\W\d_]|[%°]", words) else ""
+    return shown._replace(shows=shows, negative=negative, label=label, hides_text=hides_text)
+
+
+def _find_words(token: str) -> str:
+    return "" if token in {*"0#?,.@Ee+/"} or token.casefold() in _GENERAL else _literal(token)
+
+
+def _judge_section(tokens: list[str], *, is_negative: bool = False) -> str:
+    """Say what a section shows, if that is not its number. Red is a way of writing a minus."""
+    digits = [at for at, token in enumerate(tokens) if token in {*"0#?@"} or token.casefold() in _GENERAL]
+    if not digits:
+        return WORDS if "".join(map(_literal, tokens)).strip() else HIDDEN
+    if tokens[digits[-1] + 1 : digits[-1] + 2] == [","] or ",." in "".join(one[0] for one in tokens):
+        return SCALED
+    before, after = ("".join(map(_literal, some)).strip() for some in (tokens[: digits[0]], tokens[digits[-1] + 1 :]))
+    if is_negative:
+        is_told = any(one[0] == "[" and one[:2] != "[$" for one in tokens) or re.search("[-−–(<▼↓]|CR", before + after)
+        return "" if is_told else SIGNED
+    return SIGNED if re.fullmatch(r"\$? ?[-−] ?\$?", before) or (before in {"(", "($", "$("} and after == ")") else ""
 
 
 def _literal(token: str) -> str:
@@ -110,7 +153,7 @@ def name_currency(sign: str) -> str:
 
 def _read_code(tokens: list[str]) -> Format:
     """Return the format of a code: digits without decimals or thousands, to which it adds zeros in front."""
-    if any(token in {".", ",", "?", "@", "E", "e"} or token.casefold() == "general" for token in tokens):
+    if any(token in {".", ",", "?", "@", "E", "e"} or token.casefold() in _GENERAL for token in tokens):
         return PLAIN
     around, places = [""], ""
     for token in tokens:

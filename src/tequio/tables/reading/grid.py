@@ -9,6 +9,8 @@ from tequio.kit.ordinal import name_column
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.reading.layout import Span
+from tequio.tables.reading.links import Links
+from tequio.tables.reading.marks import Marks
 from tequio.tables.reading.seen import Seen, Words
 from tequio.tables.reading.units import Units
 
@@ -111,10 +113,6 @@ _SEEN: Words = {
             "%(n)s rows are merged over the whole table, like headings inside it. They are kept as rows of one cell.",
         ),
     ),
-    "hidden-rows": (
-        Severity.NOTE,
-        ngettext("1 row is hidden. It is read too.", "%(n)s rows are hidden. They are read too."),
-    ),
     "blank-rows-skipped": (
         Severity.NOTE,
         ngettext("1 long run of blank rows was skipped.", "%(n)s long runs of blank rows were skipped."),
@@ -139,6 +137,12 @@ class GridSeen(Seen):
     words: Words = field(default_factory=lambda: _SEEN)
     spans: dict[int, list[Span]] = field(default_factory=dict)
     units: Units = field(default_factory=Units)
+    marks: Marks = field(default_factory=Marks)
+    links: Links = field(init=False)
+
+    def __post_init__(self) -> None:
+        """Let links that are not kept be told among the marks."""
+        self.links = Links(self.marks)
 
     def findings(self, names: Mapping[int | str, str]) -> list[Finding]:
         """Say what was seen, and which of it the table lacks."""

@@ -11,16 +11,22 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import Limits, Unreadable
 from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.layout import Span
+from tequio.tables.reading.links import Address, has_link, is_address, parse_link
+from tequio.tables.reading.marks import COMMENT, HIDDEN_CELL, HIDDEN_ROW, LOOSE, PICTURE, STRUCK, TEXT_BOX
 from tequio.tables.reading.odstyles import Styles
 from tequio.tables.reading.package import Package, attribute, refuse_long, too_big, too_wide
 from tequio.tables.reading.richtext import RichText
 
 _CONTENT = "content.xml"
+_FORMULA = "urn:oasis:names:tc:opendocument:xmlns:table:1.0 formula"
 _MOST_SPANS = 200_000
+_MOST_ADDRESSES = 1_000  # in one cell
 _LAST_COLUMN = 16_384
 _LAST_ROW = 1 << 31
 _CELLS = {"table-cell", "covered-table-cell"}
-_ASIDE = {"annotation", "frame", "custom-shape"}  # what stands over a cell has words of its own
+# What stands over a cell has words of its own.
+_ASIDE = {"annotation", "frame", "custom-shape", "control", "g", "rect", "ellipse", "line", "caption", "connector"}
+_HIDDEN = {"collapse", "filter"}
 _NUMBERS = {"float", "currency", "percentage"}
 
 
@@ -33,6 +39,7 @@ class Ods:
         if not package.has(_CONTENT) or _is_encrypted(package):
             raise Unreadable("encrypted", _("The file is protected with a password. Save it without one."))
         self.styles = Styles()
+        self._linked: set[int] = set()  # sheets
         if package.has("styles.xml"):
             package.read("styles.xml", start=self.styles.start, end=self.styles.end, text=self.styles.text)
         self._list_tabs(self.styles)
@@ -45,7 +52,9 @@ class Ods:
             nonlocal style, depth
             if not depth:
                 styles.start(name, attributes)
-            if name == "style":
+            if name == "a" or (name == "table-cell" and has_link(attributes.get(_FORMULA, ""))):
+                self._linked.add(len(self.tabs))
+            elif name == "style":
                 style = attribute(attributes, "name")
             elif name == "table-properties" and attribute(attributes, "display") == "false":
                 hidden.add(style)
@@ -89,6 +98,7 @@ class Ods:
 
     def rows(self, tab: Tab, seen: GridSeen) -> Grid:
         """Yield the rows of a sheet that hold something."""
+        seen.links.is_expected = tab.number in self._linked
         reader = _Rows(tab.number, seen, self.package.limits, self.styles)
         for _piece in self.package.parse(_CONTENT, start=reader.start, end=reader.end, text=reader.text):
             refuse_long(reader.parts, self.package.limits)
@@ -98,6 +108,31 @@ class Ods:
             reader.ready.clear()
             if reader.is_over:
                 return
+
+
+@dataclass
+class _Drawing:
+    """Takes the XML of a comment or a shape, and tells at its end what it was; of a chart or a line, nothing."""
+
+    depth: int = 0
+    code: str = ""
+    is_words: bool = False
+
+    def start(self, name: str) -> None:
+        self.depth += 1
+        if self.depth == 1:
+            self.code = {"annotation": COMMENT, "control": PICTURE}.get(name, "")
+        elif name in {"object", "image"}:
+            self.code = self.code or ("chart" if name == "object" else PICTURE)
+        self.is_words = name in {"p", "span", "h", "a"} or (self.is_words and name in {"s", "tab", "line-break"})
+
+    def text(self, text: str) -> None:
+        if self.is_words and text.strip() and self.code != COMMENT:
+            self.code = TEXT_BOX
+
+    def end(self) -> str:
+        self.depth -= 1
+        return "" if self.depth or self.code == "chart" else self.code
 
 
 @dataclass
@@ -123,11 +158,15 @@ class _Rows:
     cells: dict[int, str] = field(default_factory=dict)
     cell: dict[str, str] | None = None
     paragraphs: int = 0
-    aside: int = 0  # depth inside of what is not the cell's own
     parts: list[str] = field(default_factory=list)
     is_text: bool = False
     rich: RichText = field(default_factory=RichText)
     around: list[Position] = field(default_factory=list)  # of the open paragraph and its open spans
+    is_hidden: bool = False
+    is_struck: bool = False
+    addresses: list[str] = field(default_factory=list)  # of the cell
+    marks: list[tuple[str | Address, range]] = field(default_factory=list)  # and links, of the columns of the row
+    drawing: _Drawing = field(default_factory=_Drawing)
 
     def __post_init__(self) -> None:
         """Begin with all cells left."""
@@ -141,29 +180,36 @@ class _Rows:
             return
         if self.depth != 1 or self.tables != self.wanted:
             return
-        if name == "table-column":
+        if self.drawing.depth or name in _ASIDE:
+            self.drawing.start(name)
+        elif name == "table-column":
             times = min(
                 _read_repeat(attribute(attributes, "number-columns-repeated")), _LAST_COLUMN - len(self.columns)
             )
+            if attribute(attributes, "visibility") in _HIDDEN:
+                self.seen.marks.hide_columns(range(len(self.columns), len(self.columns) + times))
             self.columns += [attribute(attributes, "default-cell-style-name")] * times
         elif name == "table-row":
             self.row += 1
             self.row_style = attribute(attributes, "default-cell-style-name")
             self.times = _read_repeat(attribute(attributes, "number-rows-repeated"))
             self.column, self.cells = 0, {}
-            if attribute(attributes, "visibility") in {"collapse", "filter"}:
-                self.seen.add("hidden-rows", self.row)
+            self.is_hidden, self.marks = attribute(attributes, "visibility") in _HIDDEN, []
         elif name in _CELLS:
             self.cell = _local_names(attributes)
             self.repeated = _read_repeat(self.cell.get("number-columns-repeated", ""))
-            self.paragraphs, self.aside = 0, 0
+            self.paragraphs, self.is_struck, self.addresses = 0, False, []
             self.parts.clear()
         elif self.cell is not None:
             self._start_inside(name, attributes)
 
     def _start_inside(self, name: str, attributes: dict[str, str]) -> None:
-        if self.aside or name in _ASIDE:
-            self.aside += 1
+        if self.styles.may_strike and name in {"p", "span"}:
+            family = "paragraph" if name == "p" else "text"
+            self.is_struck = self.is_struck or self.styles.is_struck(family, attribute(attributes, "style-name"))
+        if name == "a":
+            if is_address(address := attribute(attributes, "href")) and len(self.addresses) < _MOST_ADDRESSES:
+                self.addresses.append(address)
         elif name == "p":
             if self.paragraphs:
                 self.parts.append("\n")
@@ -190,7 +236,9 @@ class _Rows:
 
     def text(self, text: str) -> None:
         """Take a piece of a cell's words."""
-        if self.is_text and not self.aside:
+        if self.drawing.depth:
+            self.drawing.text(text)
+        elif self.is_text:
             self.parts.append(text)
 
     def end(self, name: str) -> None:
@@ -200,13 +248,14 @@ class _Rows:
             self.depth -= 1
         elif self.depth != 1 or self.tables != self.wanted:
             return
+        elif self.drawing.depth:
+            if code := self.drawing.end():
+                self.seen.marks.add(code, *((self.row, self.column) if self.cell is not None else (LOOSE, -1)))
         elif name in _CELLS and self.cell is not None:
             self._keep_cell(self.cell)
             self.cell = None
         elif name == "table-row":
             self._close_row()
-        elif self.aside:
-            self.aside -= 1
         elif name == "p":
             self.is_text = False
         elif name == "span" and len(self.around) > 1:
@@ -214,9 +263,12 @@ class _Rows:
             self.rich.positions[len(self.parts)] = self.around[-1]
 
     def _keep_cell(self, cell: dict[str, str]) -> None:
-        value = self._cell_value(cell)
+        value, style = self._cell_value(cell), self._find_style(cell)
         begin, self.column = self.column, self.column + self.repeated
+        address: Address | None = (" ".join(dict.fromkeys(self.addresses)),) if self.addresses else None
         if "formula" in cell:
+            linked, label = parse_link(cell["formula"], self.row)
+            address, value = address or linked, value or label
             self.seen.add("formulas", self.row)
             if not value and not cell.get("value-type"):
                 self.seen.add("formula-without-value", self.row, begin)
@@ -227,6 +279,16 @@ class _Rows:
         for column in range(begin, self.column):
             self.cells[column] = value
         self._keep_span(cell, begin)
+        if address is not None:
+            self.marks.append((address, range(begin, self.column)))
+        if self.is_struck or (self.styles.may_strike and self.styles.is_struck("table-cell", style)):
+            self.marks.append((STRUCK, range(begin, self.column)))
+        if (
+            self.styles.conditions
+            and cell.get("value-type") == "string"
+            and self.styles.format_of(style, {}).hides_text
+        ):
+            self.marks.append((HIDDEN_CELL, range(begin, self.column)))
 
     def _keep_span(self, cell: dict[str, str], column: int) -> None:
         across, down = (
@@ -247,7 +309,19 @@ class _Rows:
             if self.left < 0 or self.row + self.times > _LAST_ROW:
                 raise too_big()
             self.ready.append((self.row, self.times, self.cells))
+            for row in range(self.row, self.row + self.times) if self.is_hidden or self.marks else ():
+                self._mark_row(row)
         self.row += self.times - 1
+
+    def _mark_row(self, row: int) -> None:
+        if self.is_hidden:
+            self.seen.marks.add(HIDDEN_ROW, row)
+        for what, columns in self.marks:
+            if isinstance(what, str):
+                for column in columns:
+                    self.seen.marks.add(what, row, column)
+            elif row == self.row:
+                self.seen.links.add(Span(row, columns[0], row + self.times - 1, columns[-1]), what)
 
     def _cell_value(self, cell: dict[str, str]) -> str:
         words = "".join(self.parts)
@@ -272,7 +346,7 @@ class _Rows:
         shown = self.styles.format_of(self._find_style(cell), cell)
         if number not in {"", "0"}:
             for column in range(self.column, min(self.column + self.repeated, _LAST_COLUMN)):
-                self.seen.units.add(column, shown, range(self.row, self.row + self.times))
+                self.seen.units.add(column, shown.for_number(number), range(self.row, self.row + self.times))
         if not shown.zeros and number.isdecimal() and words == number.zfill(len(words)):
             return words  # zeros that the cell shows by a style that is not known
         return shown.pad(number)

@@ -12,7 +12,8 @@ from tequio.tables.reading.package import attribute, too_big
 _MOST = 200_000  # styles
 _LONGEST = 255  # characters of a code
 _DEEPEST = 10  # styles that inherit from each other
-_DATA = {"number-style", "currency-style", "percentage-style"}
+_SECTIONS = 3  # of a format, before its last
+_DATA = {"number-style", "currency-style", "percentage-style", "text-style"}
 
 
 @dataclass
@@ -31,6 +32,10 @@ class Styles:
     positions: dict[tuple[str, str], Position] = field(default_factory=dict)
     style: tuple[str, str] = ("", "")  # that is being read
     may_shift: bool = False
+    conditions: dict[str, dict[str, str]] = field(default_factory=dict)  # the data style for each, of another one
+    lines: dict[tuple[str, str], bool] = field(default_factory=dict)  # whether a style strikes its text out
+    may_strike: bool = False
+    texts: set[str] = field(default_factory=set)  # data styles whose own section is that of texts
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
         """Take the beginning of an element."""
@@ -40,11 +45,17 @@ class Styles:
             self.style = attribute(attributes, "family"), attribute(attributes, "name")
             self.parents[self.style] = attribute(attributes, "parent-style-name")
             self.positions.pop(self.style, None)
+            self.lines.pop(self.style, None)
         elif name == "text-properties" and (written := attribute(attributes, "text-position")):
             self.positions[self.style] = parse_text_position(written)
             self.may_shift = self.may_shift or self.positions[self.style] != LEVEL
+        if name == "text-properties" and (line := attribute(attributes, "text-line-through-style")):
+            self.lines[self.style] = line != "none"
+            self.may_strike = self.may_strike or line != "none"
         if name in _DATA:
             self.name = attribute(attributes, "name")
+            self.conditions.pop(self.name, None)
+            (self.texts.add if name == "text-style" else self.texts.discard)(self.name)
             self.codes[self.name] = ""
         elif name == "style" and attribute(attributes, "family") == "table-cell":
             inherited = attribute(attributes, "data-style-name"), attribute(attributes, "parent-style-name")
@@ -57,10 +68,17 @@ class Styles:
             self.digits = ["0"] * _read_small(attribute(attributes, "min-integer-digits")) or ["#"]
             if _read_small(attribute(attributes, "decimal-places")) or attribute(attributes, "grouping") == "true":
                 self.digits[-1] += "."
+            if attribute(attributes, "display-factor") not in {"", "1"}:
+                self.digits[-1] += "0,"
+        elif name == "text-properties" and attribute(attributes, "color"):
+            self.codes[self.name] = f"[Color1]{self.codes[self.name]}"[:_LONGEST]
         elif name in {"text", "embedded-text", "currency-symbol"}:
             self.words, self.place = "", _read_small(attribute(attributes, "position"))
-        elif name == "map" and attribute(attributes, "condition").replace(" ", "") in {"value()>=0", "value()>0"}:
-            self.positive[self.name] = attribute(attributes, "apply-style-name")
+        elif name == "map" and len(known := self.conditions.setdefault(self.name, {})) < _SECTIONS:
+            condition = attribute(attributes, "condition").replace(" ", "").removeprefix("value()")
+            known[condition] = attribute(attributes, "apply-style-name")
+            if condition in {">=0", ">0"}:
+                self.positive[self.name] = known[condition]
 
     def text(self, text: str) -> None:
         """Take a piece of the words that a format adds."""
@@ -81,6 +99,7 @@ class Styles:
             self.digits[-self.place - 1] = f'{self.digits[-self.place - 1]}"{words}"'[:_LONGEST]
         else:
             added = {"number": "".join(self.digits), "text": f'"{words}"', "currency-symbol": f"[${words}]"}
+            added |= {"text-content": "@", "scientific-number": "0.0E+0", "fraction": "?/?"}
             self.codes[self.name] = (self.codes[self.name] + added.get(name, ""))[:_LONGEST]
 
     def format_of(self, style: str, cell: dict[str, str]) -> Format:
@@ -103,11 +122,31 @@ class Styles:
                 break
         return around
 
+    def is_struck(self, family: str, style: str) -> bool:
+        """Say whether a style strikes its text out."""
+        for _each in range(_DEEPEST):
+            if (family, style) in self.lines or not style:
+                break
+            style = self.parents.get((family, style), "")
+        return bool(style) and self.lines.get((family, style), False)
+
+    def _join_sections(self, data: str) -> str:
+        """Return a code whole: a data style is its last section, and names the others with their conditions."""
+        own = self.codes.get(data, "")
+        others = {when: self.codes.get(name, "") for when, name in self.conditions.get(data, {}).items()}
+        if data in self.texts and not others:
+            return ""
+        if data in self.positive and list(others)[1:] in ([], ["<0"], ["<0", "=0"]):
+            sections = list(others.values())
+        else:
+            sections = [f"[{when}]{code}" for when, code in others.items()]
+        return ";".join([*sections, own])
+
     def _find_code(self, style: str) -> str:
         for _each in range(_DEEPEST):
             data, style = self.cells.get(style, ("", ""))
             if data:
-                return self.codes.get(self.positive.get(data, data), "")
+                return self._join_sections(data)
         return ""
 
 

@@ -105,7 +105,7 @@ class Package:
         parser.StartElementHandler = begin
         if text is not None:
             parser.CharacterDataHandler = text
-        parser.StartDoctypeDeclHandler = _refuse
+        parser.StartDoctypeDeclHandler = refuse_entities
         fed = 0
         for piece in self.chunks(name) if isinstance(name, str) else name:
             fed += len(piece)
@@ -157,7 +157,8 @@ def refuse_long(parts: Sequence[str], limits: Limits) -> None:
         raise Unreadable("cell-too-long", says, most=limits.most_cell)
 
 
-def _refuse(*_declared: object) -> None:
+def refuse_entities(*_declared: object) -> None:
+    """Raise Unreadable for a document type."""
     says = _("The workbook declares entities of its own, which no spreadsheet program does. Save it again as .xlsx.")
     raise Unreadable("xml-entities", says)
 

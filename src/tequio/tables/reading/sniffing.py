@@ -27,7 +27,7 @@ class Kind(StrEnum):
     ZIP = "zip"
     SHAPEFILE = "shapefile"  # its parts together in a zip
     XLSX = "xlsx"
-    XLS = "xls"
+    XLS = "xls"  # also what portals call so: a web page with a table, the XML of Excel 2003
     ODS = "ods"
     JSON = "json"
     NDJSON = "ndjson"
@@ -39,7 +39,7 @@ _PACKED = _("This is a compressed file of a kind that is not read. Unpack it, an
 _TAR = _("This is a tar archive. Unpack it, and upload the table itself, alone or in a zip.")
 _PICTURE = _("This is a picture. Upload the table itself, as CSV, XLSX or ODS.")
 _PROGRAM = _("This is a program, not a table.")
-_PAGE = _("This is a web page, whatever its name says. Open it in a spreadsheet program and save it as .xlsx.")
+_PAGE = _("This is a web page, whatever its name says. No table was found in it: download the table itself.")
 
 _MAGIC: tuple[tuple[int, bytes, str, str], ...] = (
     (0, b"%PDF", "pdf", _("This is a PDF. Ask for the table that it was made from, and upload that as CSV or XLSX.")),
@@ -71,7 +71,10 @@ def kind_of(path: Path) -> Kind:
                 _refuse_if_blank(file, size)
     except OSError:
         raise Unreadable("not-found", _("The file cannot be opened.")) from None
-    return _binary_kind(path, head) or _structured_kind(_as_text(head), _as_text(end, like=head)) or Kind.DELIMITED
+    if kind := _binary_kind(path, head):
+        return kind
+    text = _as_text(head)
+    return _page_kind(path, text) or _structured_kind(text, _as_text(end, like=head)) or Kind.DELIMITED
 
 
 def _refuse_if_blank(file: BinaryIO, size: int) -> None:
@@ -189,13 +192,73 @@ def _as_text(part: bytes, like: bytes | None = None) -> str:
 
 _COLLECTION = re.compile(r'"type"\s*:\s*"Feature(?:Collection)?"')
 _START = re.compile(r'\s*(?:\{\s*(?:"|\}|\Z)|\[\s*(?:\{|\[|\]|"(?:[^"\\]|\\.)*"\s*[,\]]|-?\d|\Z))')
-_WEB = re.compile(r"\s*(?:<!doctype\s+html|<html|<head|<body|<table|<meta)", re.IGNORECASE)
+_WEB = re.compile(
+    r"(?:\s|\ufeff|<!--.*?-->|<\?[^<>]*+>)*+(?:<!doctype\s+html|<(?:html|head|body|table|meta|style|link|title|script|div|span"
+    r"|form|center|font|h[1-6]|p|br?|img|tr|thead|frameset|section)[\s/>])",
+    re.IGNORECASE | re.DOTALL,
+)
+_TABLE = re.compile(r"<table[\s>].{0,2000}?<t[dh][\s>]", re.IGNORECASE | re.DOTALL)
+_CELL = re.compile(rb"<t[dh][\s>]|<frameset", re.IGNORECASE)
+_MAIL = re.compile(
+    r"\s*+(?:[\w-]++:.*+\n(?:[ \t].*+\n)*+){0,30}?content-type:\s*(?:multipart/related|text/html)", re.IGNORECASE
+)
+_EXCEL = re.compile(r"<(?:\w+:)?Workbook\s[^<>]*urn:schemas-microsoft-com:office:spreadsheet")
 _XML = re.compile(r"\s*<\?xml|\s*<[A-Za-z][\w.-]*:?[\w.-]*(?:\s+[\w:.-]+\s*=|\s*>)")
 
 
+def decode_head(head: bytes) -> str:
+    """Return the beginning of a file as text, well enough to tell its kind."""
+    return _as_text(head)
+
+
+def is_saved_page(head: str) -> bool:
+    """Say whether a file is a page that was saved whole, as a mail is written."""
+    return bool(_MAIL.match(head))
+
+
+def is_xml_workbook(head: str) -> bool:
+    """Say whether a file is a workbook in the XML of Excel 2003."""
+    return head.lstrip().startswith("<") and not _WEB.match(head) and bool(_EXCEL.search(head))
+
+
+def is_page(path: Path) -> bool:
+    """Say whether a file is a workbook that is written as text. Raises Unreadable for a page without a table."""
+    with path.open("rb") as file:
+        return bool(_page_kind(path, _as_text(file.read(_HEAD))))
+
+
+def no_table() -> Unreadable:
+    """Return the error for a web page without a table."""
+    return Unreadable("web-page", _PAGE)
+
+
+def _page_kind(path: Path, text: str) -> Kind | None:
+    if is_saved_page(text) or is_xml_workbook(text):
+        return Kind.XLS
+    if not _WEB.match(text) and not _follows_words(text):
+        return None
+    with path.open("rb") as file:
+        rest = b""
+        while part := file.read(1 << 20):
+            if _CELL.search(rest := rest[-20:] + part.replace(b"\0", b"")):
+                return Kind.XLS
+    raise no_table()
+
+
+def _follows_words(text: str) -> bool:
+    """Say whether a table follows a bare title or a program's complaint, and is no text in a cell of a CSV or JSON."""
+    found = _TABLE.search(text, 0, 8000)
+    before = re.sub(r"<[^<>]*>", "", text[: found.start()]) if found else ""
+    lines = [line for line in before.splitlines() if line.strip()]
+    return (
+        bool(found)
+        and len(lines) < 6
+        and not re.search(r'["\t|]|[,;](?! )', re.sub(r"&#?\w+;", "", before))
+        and not _XML.match(text)
+    )
+
+
 def _structured_kind(text: str, end: str) -> Kind | None:
-    if _WEB.match(text):
-        raise Unreadable("web-page", _PAGE)
     if _XML.match(text):
         raise Unreadable(
             "xml", _("This is an XML file. Open it in a program that knows it, and save the table as CSV or XLSX.")

@@ -14,6 +14,7 @@ from tequio.kit import serial
 from tequio.tables.reading import skimming
 from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import GridSeen
+from tequio.tables.reading.marks import STRUCK
 from tequio.tables.reading.package import Package, refuse_long, too_big
 from tequio.tables.reading.richtext import TAGS, RichText
 
@@ -49,6 +50,7 @@ class SharedTexts:
 
     def __init__(self, package: Package, part: str) -> None:
         self.held: list[str] = []
+        self.struck: set[int] = set()  # the texts of which a part is struck out
         self._room = _HELD
         self._file = package.scratch()
         self._ends = array("Q", [0])
@@ -80,6 +82,8 @@ class SharedTexts:
             self._spoken -= 1
         elif name == "si":
             self._ended += 1
+            if self._rich.is_struck:
+                self.struck.add(len(self.held) + len(self._ends) - 1)
             text, plain = join_rich_text(self._rich, self._parts)
             if plain is not None:
                 self._formatted.append(len(self.held) + len(self._ends) - 1)
@@ -150,6 +154,8 @@ class Stored:
 
     def _shared_text(self, text: str, row: int, column: int) -> str:
         try:
+            if self.texts and int(text) in self.texts.struck:
+                self.seen.marks.add(STRUCK, row, column)
             return (self.texts or ())[int(text)]
         except IndexError, ValueError:
             self.seen.add("broken-cell", row, column)
@@ -165,7 +171,7 @@ class Stored:
         if is_long:
             self.seen.add("long-number", row, column)
         if number not in {"", "0"} and not shown.kind:
-            self.seen.units.add(column, shown, (row,))
+            self.seen.units.add(column, shown.for_number(number), (row,))
         return shown.pad(number)
 
     def read_column(
@@ -197,10 +203,14 @@ class Stored:
 
     def _read_alike(self, texts: Sequence[str], kind: str, shown: Format) -> Sequence[str]:
         """Return the texts of filled cells of one kind and format; none where one of them has to be looked at."""
+        if shown.negative and "-" in "".join(texts):
+            return ()
         if kind == "n":
             return self._read_days(texts, shown) if shown.kind else _read_numbers(texts)
         if kind == "s" and self.texts is not None and "".join(texts).isdecimal():
             try:
+                if self.texts.struck and not self.texts.struck.isdisjoint(map(int, texts)):
+                    return ()
                 return list(map(self.texts.held.__getitem__, map(int, texts)))
             except IndexError, ValueError:
                 return ()

@@ -23,12 +23,14 @@ from tequio.tables.reading import layout
 from tequio.tables.reading.cells import kind_of, where_filled
 from tequio.tables.reading.grid import Grid, GridSeen, Tab, letters_of
 from tequio.tables.reading.layout import Span
+from tequio.tables.reading.marks import HIDDEN_CELL, Marks
 from tequio.tables.reading.ods import Ods
 from tequio.tables.reading.package import Package, too_wide
+from tequio.tables.reading.page import Page
 from tequio.tables.reading.quantities import is_quantity
 from tequio.tables.reading.runs import Run, Runs, Stretch, as_grid, as_rows, hold_back
 from tequio.tables.reading.sheet import Margins, Row, Sheet
-from tequio.tables.reading.sniffing import OLE
+from tequio.tables.reading.sniffing import OLE, is_page
 from tequio.tables.reading.tabbing import Survey, list_names
 from tequio.tables.reading.xls import Xls
 from tequio.tables.reading.xlsx import Xlsx
@@ -89,15 +91,18 @@ def read_grids(path: Path, watch: Callable[[], GridSeen], *, limits: Limits = DE
             yield tab, book.rows(tab, watch()) if isinstance(book, Ods) else as_grid(book.stretches(tab, watch()))
 
 
-def _open_file(path: Path, limits: Limits) -> Package | Xls:
+def _open_file(path: Path, limits: Limits) -> Package | Xls | Page:
     with suppress(OSError), path.open("rb") as file:
-        if file.read(len(OLE)) == OLE:
+        head = file.read(len(OLE))
+        if head == OLE:
             return Xls(path, limits)
+        if not head.startswith(b"PK") and is_page(path):
+            return Page(path, limits)
     return Package(path, limits)
 
 
-def _book(package: Package | Xls) -> Xlsx | Ods | Xls:
-    if isinstance(package, Xls):
+def _book(package: Package | Xls | Page) -> Xlsx | Ods | Xls | Page:
+    if isinstance(package, Xls | Page):
         return package
     return Ods(package) if package.has("content.xml") else Xlsx(package)
 
@@ -111,20 +116,27 @@ def _choose_tab(tabs_: Sequence[Tab], sheet: str | int) -> Tab:
     raise Unreadable("no-such-sheet", says, sheet=str(sheet), names=names)
 
 
-def _begin(package: Package | Xls, book: Xlsx | Ods | Xls, tab: Tab) -> Sheet | None:
+def _begin(package: Package | Xls | Page, book: Xlsx | Ods | Xls | Page, tab: Tab) -> Sheet | None:
     """Read the top of a sheet, None if it is empty; the package stays open until its rows have been read."""
-    seen = GridSeen()
-    reading = _Reading(
-        book.rows(tab, seen) if isinstance(book, Ods) else book.stretches(tab, seen), seen, package.limits
-    )
+    reading = _start_reading(book, tab, package.limits)
     if not reading.begin():
         return None
+    if (links := reading.seen.links).is_expected:  # only the last row tells which columns need one for addresses
+        deque(reading.rows([]), maxlen=0)
+        reading = _start_reading(book, tab, package.limits)
+        reading.seen.links.columns = sorted(links.hiding)
+        reading.begin()
     findings = [*_of_tabs(tab, book.tabs), *reading.findings]
     rows = Runs(_close_after(reading.rows(findings), package))
-    return Sheet(tab.name, reading.header, rows, findings, reading.margins)
+    return Sheet(tab.name, reading.seen.links.widen_header(reading.header), rows, findings, reading.margins)
 
 
-def _close_after(rows: Iterator[Row | Run], package: Package | Xls) -> Iterator[Row | Run]:
+def _start_reading(book: Xlsx | Ods | Xls | Page, tab: Tab, limits: Limits) -> _Reading:
+    seen = GridSeen(marks=Marks(is_kept=True))
+    return _Reading(book.rows(tab, seen) if isinstance(book, Ods) else book.stretches(tab, seen), seen, limits)
+
+
+def _close_after(rows: Iterator[Row | Run], package: Package | Xls | Page) -> Iterator[Row | Run]:
     with closing(package):
         yield from rows
 
@@ -183,17 +195,20 @@ class _Reading:
         self.first = numbers[found.header_rows[-1]] + 1 if found.header_rows else numbers[found.first_data]
         edges = [rows[index] for index in found.header_rows] or rows[found.first_data : found.first_data + 1]
         self.left, right = _find_edges(edges, rows[found.first_data :])
-        if right - self.left > self.limits.most_columns:
+        if right - self.left + len(self.seen.links.columns) > self.limits.most_columns:
             raise too_wide(self.limits.most_columns)
         names += [""] * (right - len(names))
         self.header = names[self.left : right]
         self.findings = layout.header_findings(rows, found, numbers)
+        self.seen.marks.begin(self.first, range(self.left, right))
         return True
 
     def rows(self, findings: list[Finding]) -> Iterator[Row | Run]:
         """Yield the rows of the table; what was seen is added to the findings at the end."""
         below = itertools.chain((row for row in self.top if row[0] >= self.first), self.grid)
-        yield from self._fill_merged(self._without_tail(self._cut_rows(below), findings))
+        rows = self.seen.marks.watch_rows(self._fill_merged(self._without_tail(self._cut_rows(below), findings)))
+        yield from self.seen.links.widen_rows(rows, self.margins.aside, self.seen.units.padded)
+        findings += [*self.seen.links.findings(self.header), *self.seen.marks.findings(self.header)]
         findings += self.seen.findings(dict(enumerate(self.header, start=self.left)))
         end = min((number for number, _cells in self.margins.aside), default=sys.maxsize)
         findings += self.seen.units.findings(dict(enumerate(self.header, start=self.left)), range(self.first, end))
@@ -248,6 +263,7 @@ class _Reading:
                     self.margins.headings.append(number)
                 elif value:
                     under |= self._cover_columns(span, value)
+                    self.seen.links.extend_link(span)
             is_filled = bool(under and where_filled(row))
             for column, (span, label) in list(under.items()):
                 at = column + self.left
@@ -255,13 +271,20 @@ class _Reading:
                     del under[column]
                 elif not is_filled or (number, at) == (span.top, span.left):
                     continue
-                elif label is None:
-                    row[column] = None  # a file may keep a copy under the merged cell, which nobody sees
-                    self.seen.add("merged-quantity", number, span.left, f"{letters_of(at)}{number}")
-                elif row[column] is None:
-                    row[column] = label
-                    self.seen.add("merged-cells", number, text=f"{letters_of(at)}{number}")
+                else:
+                    row[column] = self._cover_cell(row[column], label, number, at, span)
             yield number, row
+
+    def _cover_cell(self, held: str | None, label: str | None, number: int, at: int, span: Span) -> str | None:
+        """Return what stands in a covered cell. A file may keep a value there, which nobody sees."""
+        if label is None:
+            self.seen.add("merged-quantity", number, span.left, f"{letters_of(at)}{number}")
+            return None
+        if held is None:
+            self.seen.add("merged-cells", number, text=f"{letters_of(at)}{number}")
+        elif held != label:
+            self.seen.marks.add(HIDDEN_CELL, number, at)
+        return held or label
 
     def _cover_columns(self, span: Span, value: str) -> _Covered:
         """Say what each column of a merged cell gets; a key that reaches into a column of amounts is none of them."""

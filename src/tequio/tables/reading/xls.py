@@ -95,17 +95,21 @@ class Xls:
 
     def stretches(self, tab: Tab, seen: GridSeen) -> Iterator[Stretch]:
         """Yield the same rows, many at once."""
-        blocks, hidden, merged = self._sheets[tab.number - 1][2:]
+        blocks, hidden, merged, links = self._sheets[tab.number - 1][2:]
         if len(merged) > _MOST_SPANS:
             raise too_big()
         for top, below, left, after in merged:
             if top < below and left < after:
                 seen.spans.setdefault(top + 1, []).append(Span(top + 1, left, below, after - 1))
-        for number in hidden:
-            seen.add("hidden-rows", number)
+        seen.marks.hidden_columns.update(hidden)
+        seen.links.is_expected = bool(links)
+        for *corners, address in links:
+            seen.links.add(Span(*corners), address)
         stored = Stored(seen, self._from_1904)
         for begin, size in blocks:
-            numbers, given = self._load(begin, size)
+            numbers, given, marks = self._load(begin, size)
+            for mark in marks:
+                seen.marks.add(*mark)
             columns = []
             for column, (texts, keys) in enumerate(given):
                 distinct = set(compress(keys, texts))

@@ -2,8 +2,8 @@
 
     python -m tequio.tables.reading.xlschild FILE MEMORY SECONDS CELLS BYTES > OUT
 
-It writes marshalled blocks of rows, (numbers, [(texts, ways) of each column]), then what the workbook holds or the code
-of a refusal, then eight bytes that tell where that begins. A way is the number of a format, or a kind of cell.
+It writes marshalled blocks of rows, (numbers, [(texts, ways) of each column], marks), then what the workbook holds or
+the code of a refusal, then eight bytes that tell where that begins. A way is the number of a format, or a kind of cell.
 """
 
 from __future__ import annotations
@@ -19,6 +19,7 @@ import xlrd  # type: ignore[import-untyped]
 
 from tequio.kit.confinement import limit_process
 from tequio.kit.superscripts import LEVEL, LOWERED, RAISED, Position, spell_runs
+from tequio.tables.reading.xlsmarks import SheetMarks
 
 _BLOCK = 500  # rows
 _EMPTY = bytes([xlrd.XL_CELL_EMPTY, xlrd.XL_CELL_BLANK])
@@ -54,7 +55,7 @@ def _write_book(path: str, cells: int, out: BinaryIO) -> dict[str, Any] | str:
         at: _ESCAPEMENTS[one.escapement] for at, one in enumerate(book.font_list) if one.escapement in _ESCAPEMENTS
     }
     shifted = {at: fonts[style.font_index] for at, style in enumerate(book.xf_list) if style.font_index in fonts}
-    sheets = []
+    sheets, marks = [], SheetMarks(book)
     for index in range(book.nsheets):
         sheet = book.sheet_by_index(index)
         filled = [row for row in range(sheet.nrows) if bytes(sheet.row_types(row)).strip(_EMPTY)]
@@ -62,14 +63,16 @@ def _write_book(path: str, cells: int, out: BinaryIO) -> dict[str, Any] | str:
         if cells < 0:
             return "too-big"
         blocks = []
+        loose, links = marks.read_sheet(index, sheet)
         for begin in range(0, len(filled), _BLOCK):
             at = out.tell()
             block = _read_block(sheet, filled[begin : begin + _BLOCK], styles)
             if fonts:
                 _spell_block(sheet, *block, fonts, shifted)
-            blocks.append((at, out.write(marshal.dumps(block))))
-        hidden = sorted(row + 1 for row, info in sheet.rowinfo_map.items() if info.hidden)
-        sheets.append((sheet.name, bool(sheet.visibility), blocks, hidden, sheet.merged_cells))
+            blocks.append((at, out.write(marshal.dumps((*block, loose + marks.read_cells(sheet, *block))))))
+            loose = []
+        hidden = [column for column, info in sheet.colinfo_map.items() if info.hidden or not info.width]
+        sheets.append((sheet.name, bool(sheet.visibility), blocks, hidden, sheet.merged_cells, links))
         book.unload_sheet(index)
     codes = {key: one.format_str or "" for key, one in book.format_map.items()}
     return {"sheets": sheets, "codes": codes, "from_1904": bool(book.datemode)}

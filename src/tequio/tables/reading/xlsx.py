@@ -9,13 +9,11 @@ tells neither formats nor formulas, so that the XML would have to be read a seco
 from __future__ import annotations
 
 import operator
-import posixpath
 import re
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field
 from itertools import compress, islice
-from typing import IO
 
 from tequio.kit.superscripts import apply_cell_font
 from tequio.tables.finding import MOST_EXAMPLES
@@ -23,17 +21,18 @@ from tequio.tables.limits import Unreadable
 from tequio.tables.reading import archive, formats, skimming
 from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
-from tequio.tables.reading.layout import Span
+from tequio.tables.reading.links import Formula
+from tequio.tables.reading.marks import HIDDEN_CELL, HIDDEN_ROW, STRUCK
 from tequio.tables.reading.package import Package, attribute, read_again, refuse_long, too_big, too_wide
 from tequio.tables.reading.richtext import TAGS, CellFonts, RichText
 from tequio.tables.reading.runs import Stretch, as_grid, gather
 from tequio.tables.reading.stored import SharedTexts, Stored, join_rich_text
+from tequio.tables.reading.xlsxparts import LAST_COLUMN, column_of, is_hidden, read_relations, read_whole, survey_sheet
 
-_MOST_SPANS = 200_000
 _MOST_PATTERNS = 8  # that are learnt from one sheet
 _MOST_FORMATS = 20_000
 _LAST_ROW = 1 << 31
-_LAST_COLUMN = 16_384
+_Ways = Sequence[tuple[str, Format]]
 
 
 class Xlsx:
@@ -42,7 +41,7 @@ class Xlsx:
     def __init__(self, package: Package) -> None:
         self.package = package
         main = self._target_of("", "/officeDocument") or "xl/workbook.xml"
-        relations = self._relations(main)
+        relations = read_relations(package, main)
         self.from_1904 = False
         self.tabs: list[Tab] = []
 
@@ -63,22 +62,8 @@ class Xlsx:
         self._texts: SharedTexts | None = None
 
     def _target_of(self, part: str, kind: str) -> str:
-        return next((target for one, target in self._relations(part).values() if one.endswith(kind)), "")
-
-    def _relations(self, part: str) -> dict[str, tuple[str, str]]:
-        """Return what a part refers to in the package, by id: (kind, part). Links to elsewhere are not followed."""
-        folder, name = posixpath.split(part)
-        found: dict[str, tuple[str, str]] = {}
-
-        def start(tag: str, attributes: dict[str, str]) -> None:
-            if tag == "Relationship" and attributes.get("TargetMode", "") != "External":
-                target = posixpath.normpath(posixpath.join("/", folder, attributes.get("Target", "")))
-                found[attributes.get("Id", "")] = (attributes.get("Type", ""), target.lstrip("/"))
-
-        where = posixpath.join(folder, "_rels", f"{name}.rels")
-        if self.package.has(where):
-            self.package.read(where, start=start)
-        return found
+        related = read_relations(self.package, part).values()
+        return next((target for one, target in related if one.endswith(kind)), "")
 
     def _read_styles(self, part: str) -> list[Format]:
         """Return the number format of each cell style."""
@@ -88,7 +73,7 @@ class Xlsx:
 
         def start(name: str, attributes: dict[str, str]) -> None:
             self._fonts.start(name, attributes)
-            number = _read_whole(attributes.get("numFmtId"))
+            number = read_whole(attributes.get("numFmtId"))
             if name in {"cellXfs", "cellStyleXfs", "dxfs"}:
                 inside[:] = [name]
             elif name == "numFmt" and not inside:
@@ -120,7 +105,7 @@ class Xlsx:
         """Yield the same rows, many at once where they were skimmed."""
         self._shared_texts()
         unpacked = self.package.scratch()
-        seen.spans.update(_spans(self.package.chunks(tab.part), unpacked))
+        survey_sheet(self.package, tab.part, seen, unpacked)
         yield from self._read_grid(read_again(unpacked), seen)
 
     def _shared_texts(self) -> SharedTexts:
@@ -131,6 +116,8 @@ class Xlsx:
     def _read_grid(self, chunks: Iterator[bytes], seen: GridSeen) -> Iterator[Stretch]:
         stored = Stored(seen, self.from_1904, self._shared_texts())
         reader = _Rows(self.styles, stored, seen, self.package.limits.most_cells, self._fonts.shifts)
+        reader.struck = self._fonts.struck
+        reader.marked = {*reader.shifts, *reader.struck, *(at for at, one in enumerate(self.styles) if one.hides_text)}
         pieces = skimming.skim(chunks, self.package.limits, "row", reader.count_ended, reader.take_many)
         for _piece in self.package.parse(pieces, start=reader.start, end=reader.end, text=reader.text, is_long=True):
             refuse_long(reader.parts, self.package.limits)
@@ -163,6 +150,10 @@ class _Rows:
     width: int = 0  # of the pattern by which rows are skimmed
     same: tuple[re.Pattern[str], list[str]] | None = None  # a quicker one, and the attributes of its columns
     learnt: int = 0
+    struck: set[int] = field(default_factory=set)  # styles
+    marked: set[int] = field(default_factory=set)  # styles whose cells are not skimmed
+    is_hidden: bool = False
+    formula: Formula = field(default_factory=Formula)
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
         """Take the beginning of an element."""
@@ -173,6 +164,8 @@ class _Rows:
             self.is_text = not self.spoken
         elif name == "f":
             self.is_formula = True
+            if self.seen.links.is_expected:
+                self.formula.begin(attributes)
         elif name == "row":
             self._begin(attributes)
         elif name == "rPh":
@@ -180,6 +173,9 @@ class _Rows:
         elif name in TAGS:
             self.rich = self.rich or RichText()
             self.rich.start(name, attributes, len(self.parts))
+        elif name == "col" and is_hidden(attributes, "width"):
+            first, last = read_whole(attributes.get("min")), min(read_whole(attributes.get("max")), LAST_COLUMN)
+            self.seen.marks.hide_columns(range(first - 1, last))
         elif name.endswith((":c", ":v", ":t")) or (name.endswith(":row") and not self.is_past):
             # Half of the cells under another prefix: no program writes so, and none may be lost.
             raise archive.broken_file()
@@ -188,6 +184,8 @@ class _Rows:
         """Take a piece of a value."""
         if self.is_text:
             self.parts.append(text)
+        elif self.formula.is_open:
+            self.formula.add(text)
 
     def end(self, name: str) -> None:
         """Take the end of an element."""
@@ -200,24 +198,30 @@ class _Rows:
                 self._keep_cell()
         elif name == "v" or name == "t":
             self.is_text = False
+        elif name == "f":
+            self.formula.is_open = False
         elif name == "row":
-            self.ended += 1
-            if self.cells:
-                self.ready.append((self.row, self.cells))
-                self.cells = {}
+            self._close_row()
         elif name == "rPh":
             self.spoken -= 1
         elif name == "sheetData":
             self.is_past = True
 
+    def _close_row(self) -> None:
+        self.ended += 1
+        if self.cells:
+            if self.is_hidden:
+                self.seen.marks.add(HIDDEN_ROW, self.row)
+            self.ready.append((self.row, self.cells))
+            self.cells = {}
+
     def _begin(self, attributes: dict[str, str]) -> None:
-        number = _read_whole(attributes.get("r"))
+        number = read_whole(attributes.get("r"))
         self.row = number if self.row < number < _LAST_ROW else self.row + 1
         self.column = -1
         self.cells = {}
         self.parts.clear()
-        if attributes.get("hidden", "") in {"1", "true"}:
-            self.seen.add("hidden-rows", self.row)
+        self.is_hidden = is_hidden(attributes, "ht")
 
     def _place_of(self, reference: str) -> int:
         """Return the place of a cell that is called so for the first time, or not at all: then it follows the last."""
@@ -227,14 +231,18 @@ class _Rows:
             self.columns[letters] = known
             self.width = max(self.width, known + 1 if known < skimming.WIDEST else 0)
             return known
-        if self.column + 1 >= _LAST_COLUMN:
-            raise too_wide(_LAST_COLUMN)
+        if self.column + 1 >= LAST_COLUMN:
+            raise too_wide(LAST_COLUMN)
         return self.column + 1
 
     def _keep_cell(self) -> None:
+        is_struck = bool(self.rich and self.rich.is_struck)
         text, plain = join_rich_text(self.rich, self.parts) if self.rich else ("".join(self.parts), None)
         self.parts.clear()
         kind, shown = self._way_of(self.cell)
+        if self.is_formula and self.seen.links.is_expected:
+            label = self.formula.keep_link(self.seen.links, self.row, self.column)
+            text, kind = (label, "text") if label and not text else (text, kind)
         if self.is_formula:
             self.seen.add("formulas", self.row)
             if not text and kind != "str":  # a formula may well give an empty text
@@ -242,9 +250,11 @@ class _Rows:
         value = text and self.stored.read_cell(text, "text" if self.rich else kind, shown, self.row, self.column)
         if not value:
             return
-        if self.shifts and (shift := self.shifts.get(_read_whole(self.cell.get("s")))):
+        if is_struck or self.marked:
+            self._mark_cell(kind, is_struck=is_struck)
+        if self.shifts and (shift := self.shifts.get(read_whole(self.cell.get("s")))):
             if kind == "s" and self.stored.texts:
-                plain = self.stored.texts.count_plain(_read_whole(text.strip()))
+                plain = self.stored.texts.count_plain(read_whole(text.strip()))
             value = apply_cell_font(value, shift, plain)
         self.left -= 1
         if self.left < 0:
@@ -254,9 +264,16 @@ class _Rows:
             return
         self.cells[self.column] = value
 
+    def _mark_cell(self, kind: str, *, is_struck: bool) -> None:
+        style = read_whole(self.cell.get("s"))
+        if is_struck or style in self.struck:
+            self.seen.marks.add(STRUCK, self.row, self.column)
+        if kind != "n" and style < len(self.styles) and self.styles[style].hides_text:
+            self.seen.marks.add(HIDDEN_CELL, self.row, self.column)
+
     def _way_of(self, cell: dict[str, str]) -> tuple[str, Format]:
         """Return how a cell is stored and, if as a number, how it is shown."""
-        kind, style = cell.get("t", "n"), _read_whole(cell.get("s"))
+        kind, style = cell.get("t", "n"), read_whole(cell.get("s"))
         return kind, self.styles[style] if kind == "n" and style < len(self.styles) else formats.PLAIN
 
     def count_ended(self) -> int:
@@ -266,6 +283,8 @@ class _Rows:
     def take_many(self, block: str) -> bool:
         """Take whole rows at once, if all of them are written in the usual way."""
         if block.count("<row") * self.width * 2 > len(block):  # so few of the pattern's cells that it is the slower way
+            return False
+        if self.seen.links.is_expected and self.formula.may_link(block):
             return False
         return self._take_same(block) or self._take_varied(block)
 
@@ -279,7 +298,7 @@ class _Rows:
             self.same = None
             return False
         ways = [[self._way_of(skimming.read_attributes(head) or {})] for head in heads]
-        self._keep_rows(numbers, cells, ways)
+        self._keep_rows(numbers, tags, cells, ways)
         return True
 
     def _take_varied(self, block: str) -> bool:
@@ -287,7 +306,7 @@ class _Rows:
         said = {one: skimming.read_attributes(one) for one in set().union(*cells[::3])}
         ways = {one: self._way_of(attributes) for one, attributes in said.items() if attributes is not None}
         filled = [set(compress(heads, texts)) for heads, texts in zip(cells[::3], cells[2::3], strict=True)]
-        if any(_read_whole((said[one] or {}).get("s")) in self.shifts for heads in filled for one in heads):
+        if any(read_whole((said[one] or {}).get("s")) in self.marked for heads in filled for one in heads):
             return False
         if rests[-1] or len(ways) < len(said) or not (numbers := self._number_rows(written, tags)):
             return False
@@ -296,21 +315,18 @@ class _Rows:
         for heads, distinct in zip(cells[::3], filled, strict=True):
             here = list({ways[one] for one in distinct})
             each.append(list(map(ways.__getitem__, heads)) if len(here) > 1 else here or [ways[heads[0]]])
-        self._keep_rows(numbers, cells[2::3], each)
+        self._keep_rows(numbers, tags, cells[2::3], each)
         if self.learnt < _MOST_PATTERNS and all(len(one) < 2 for one in filled) and not any(map(any, cells[1::3])):
             usual = [min(one, default="") for one in filled]
             self.same, self.learnt = (skimming.same_row_pattern(usual), usual), self.learnt + 1
         return True
 
     def _number_rows(self, written: Sequence[str], tags: Sequence[str]) -> list[int]:
-        """Return the numbers of rows, and count the hidden ones; none unless they rise and are plainly written."""
+        """Return the numbers of rows; none unless they rise and are plainly written."""
         numbers = list(map(int, written))
         said = {one: skimming.read_attributes(one) for one in set(tags)}
         if None in said.values() or not all(map(operator.lt, [self.row, *numbers], numbers, strict=False)):
             return []
-        if hidden := {one for one, attributes in said.items() if (attributes or {}).get("hidden") in {"1", "true"}}:
-            for number in compress(numbers, map(hidden.__contains__, tags)):
-                self.seen.add("hidden-rows", number)
         return numbers
 
     def _count_formulas(
@@ -331,7 +347,7 @@ class _Rows:
             self.seen.counts["formulas", -1] += len(rows) - MOST_EXAMPLES
 
     def _keep_rows(
-        self, numbers: list[int], cells: Sequence[Sequence[str]], ways: Sequence[Sequence[tuple[str, Format]]]
+        self, numbers: list[int], tags: Sequence[str], cells: Sequence[Sequence[str]], ways: Sequence[_Ways]
     ) -> None:
         columns = [
             self.stored.read_column(skimming.resolve(texts), ways[column], numbers, column) if any(texts) else texts
@@ -340,45 +356,9 @@ class _Rows:
         self.left -= sum(len(one) if all(one) else len(one) - one.count("") for one in columns)
         if self.left < 0:
             raise too_big()
+        if hidden := {one for one in set(tags) if is_hidden(skimming.read_attributes(one) or {}, "ht")}:
+            for number, tag, *row in zip(numbers, tags, *columns, strict=True):
+                if tag in hidden and any(row):
+                    self.seen.marks.add(HIDDEN_ROW, number)
         self.ready += gather(numbers, columns)
         self.row = numbers[-1]
-
-
-_MERGED = re.compile(rb"<(?:[\w.-]+:)?mergeCell\s[^<>]*?\bref\s*=\s*[\"']\$?([A-Z]+)\$?(\d+):\$?([A-Z]+)\$?(\d+)[\"']")
-
-
-def _spans(chunks: Iterator[bytes], copy: IO[bytes]) -> dict[int, list[Span]]:
-    """Return the merged cells of a sheet by their first row; they stand at its end, so it is run through before."""
-    found: dict[int, list[Span]] = {}
-    count, rest = 0, b""
-    for piece in chunks:
-        copy.write(piece)  # to unpack it again would take longer
-        text = rest + piece
-        end = 0
-        for match in _MERGED.finditer(text) if b"mergeCell" in text else ():
-            count += 1
-            if count > _MOST_SPANS:
-                raise too_big()
-            end = match.end()
-            first, top, last, bottom = (part.decode() for part in match.groups())
-            span = Span(_read_whole(top), column_of(first), _read_whole(bottom), column_of(last))
-            if 0 <= span.left <= span.right and 0 < span.top <= span.bottom:
-                found.setdefault(span.top, []).append(span)
-        rest = text[max(end, len(text) - 300) :]
-    return found
-
-
-def column_of(letters: str) -> int:
-    """Return the place of a column that is called by letters, from 0; -1 if there is none."""
-    place = 0
-    if not letters or len(letters) > 3:
-        return -1
-    for letter in letters:
-        if not "A" <= letter <= "Z":
-            return -1
-        place = place * 26 + ord(letter) - 64
-    return place - 1 if place <= _LAST_COLUMN else -1
-
-
-def _read_whole(text: str | None) -> int:
-    return int(text) if text and text.isascii() and text.isdecimal() and len(text) < 12 else 0

@@ -69,7 +69,8 @@ def test_a_code_is_converted_as_its_format_shows_it(
 def test_a_quantity_stays_a_number(tmp_path: Path, code: str) -> None:
     sheet = workbook.read(formatted(tmp_path / "x.xlsx", [(5, code), (1234, code)]))
 
-    assert (second(sheet), said(sheet)) == (["5", "1234"], {})
+    told = {'00" años"': {"unit-by-format": 2}, "00%": {"percent-as-fraction": 2}}.get(code, {})
+    assert (second(sheet), said(sheet)) == (["5", "1234"], told)
 
 
 def test_no_digit_is_lost_under_the_format_of_a_code(tmp_path: Path) -> None:

@@ -72,7 +72,7 @@ def test_words_errors_notes_and_hidden_sheets_of_an_ods_are_told_apart(tmp_path:
     sheet = workbook.read(path)
 
     assert whole(sheet) == [(2, ["uno  dos\ntres cuatro", None])]
-    assert said(sheet) == {"hidden-sheets": 1, "formula-error": 1, "formulas": 1}
+    assert said(sheet) == {"hidden-sheets": 1, "formula-error": 1, "formulas": 1, "cell-comments": 1}
 
 
 def test_a_hidden_sheet_of_an_ods_is_passed_over(tmp_path: Path) -> None:
