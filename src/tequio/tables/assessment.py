@@ -11,8 +11,9 @@ from tequio.tables.doubts import find_doubts
 from tequio.tables.engine import count_threads
 from tequio.tables.finding import Finding, Severity, error, note, warning
 from tequio.tables.guessing import Guessing
-from tequio.tables.kinds.reading import Kind, Reading
+from tequio.tables.kinds.reading import TEXT, Kind, Order, Reading
 from tequio.tables.kinds.unseen import spell_difference
+from tequio.tables.kinds.written import Habits
 from tequio.tables.loading import Loaded
 from tequio.tables.masking import mask_findings
 from tequio.tables.mexico.lists import LISTS
@@ -34,6 +35,7 @@ _LEAST_NUMBERS = 20
 _MOST_FAR = 0.01  # of a column
 _SHORT = 40  # characters
 _DOT = "•"
+_DECLARED = Habits(".", Order.DAY_FIRST)  # how the transparency formats write numbers and days
 
 
 @dataclass(frozen=True)
@@ -68,14 +70,16 @@ def assess(
     many rows the last version has.
     """
     on = Local(table.connection, threads=count_threads(table.connection))
-    guessing = Guessing(on, [one for one in table.columns if not (schema and one in schema.readings)], table.rows)
+    known = {**dict.fromkeys(table.texts, TEXT), **(schema.readings if schema else {})}
+    habits = None if table.about is None else _DECLARED
+    guessing = Guessing(on, [one for one in table.columns if one not in known], table.rows, habits)
     lacking = schema.lacking(table.columns) if schema else []
     given = [one for one in (schema.rules if schema else ()) if not set(one.columns) & set(lacking)]
     if before:
         given = [*(one for one in given if not isinstance(one.test, Drift)), Rule("drift", before, Severity.WARNING)]
     lists = {**LISTS, **(catalogues or {})}
     while True:
-        readings, rules = {**guessing.readings, **(schema.readings if schema else {})}, [*given, *guessing.rules]
+        readings, rules = {**guessing.readings, **known}, [*given, *guessing.rules]
         profile = Profile(table.columns, readings, *sample_values(on, readings, table.columns))
         checked = checking.check(
             on, rules, readings, catalogues=lists, measures=profile, number=table.number, spread=on.spread
@@ -96,6 +100,7 @@ def assess(
         *personal.findings(suspicions),
     ]
     findings = mask_findings(table, findings, suspicions) if is_personal else findings
+    findings = table.locate(findings if table.about is None else map(_excuse_empty, findings))
     order = {severity: place for place, severity in enumerate(Severity)}
     findings.sort(key=lambda one: order[one.severity])
     return Assessment(columns, checked.rows, checked.results, findings, suspicions, checked.odd)
@@ -107,6 +112,11 @@ def _suspect(table: Loaded, readings: Mapping[str, Reading], checked: checking.C
     longest = {Kind.DATE: 40, Kind.DATETIME: 40, Kind.INTEGER: 12, Kind.NUMBER: 12}
     values = {one for one in read if (checked.measured[one]["longest"] or 0) <= longest.get(readings[one].kind, 0)}
     return scan(table.connection, number=table.number, few=checked.few, values=values)
+
+
+def _excuse_empty(finding: Finding) -> Finding:
+    """Take an empty column of a transparency format for no fault: its columns are fixed, and not all apply."""
+    return replace(finding, severity=Severity.NOTE) if finding.code == "empty-column" else finding
 
 
 def _mask_profile(column: Column) -> Column:

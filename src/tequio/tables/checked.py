@@ -165,7 +165,8 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
         source = _open_part(path, part, package, scratch, terms.limits)
         with loading.load_table(source, scratch=scratch, limits=terms.limits) as table:
             found = _assess_table(table, terms)
-            yield Held(table, found, terms.schema, scratch, name, package.tell_about(name) if package else {})
+            about = {key: said for key, said in (table.about or {}).items() if key in ("title", "description")}
+            yield Held(table, found, terms.schema, scratch, name, package.tell_about(name) if package else about)
 
 
 def _assess_table(table: loading.Loaded, terms: Terms) -> Assessment:

@@ -28,10 +28,23 @@ class Severity(StrEnum):
 
 @dataclass(frozen=True, slots=True)
 class Example:
-    """One place of a finding: its row (1 is the first of the file), and the text where it may be shown."""
+    """One place of a finding: its row (1 is the first of the file), and the text where it may be shown.
+
+    `sheet` is said only in a table that is made of several.
+    """
 
     row: int
     text: str = ""
+    sheet: str = ""
+
+    @property
+    def place(self) -> str:
+        """Its row, after its sheet as a spreadsheet writes that: “Enero!7”."""
+        return f"{self.sheet}!{self.row}" if self.sheet else str(self.row)
+
+    def as_json(self) -> dict[str, Any]:
+        """Return it for programs."""
+        return {"row": self.row, "text": self.text} | ({"sheet": self.sheet} if self.sheet else {})
 
 
 @dataclass(frozen=True)
@@ -77,7 +90,7 @@ class Finding:
             "count": self.count,
             "text": self.say(tongue),
             "values": dict(self.values),
-            "examples": [{"row": one.row, "text": one.text} for one in self.examples],
+            "examples": [one.as_json() for one in self.examples],
         }
 
 

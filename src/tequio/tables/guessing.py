@@ -30,7 +30,8 @@ _MOST_ROUNDS = 3  # after which a column that still changes is text
 class Guessing:
     """The guesses of some columns of a table."""
 
-    def __init__(self, on: Local, columns: Sequence[str], rows: int) -> None:
+    def __init__(self, on: Local, columns: Sequence[str], rows: int, habits: Habits | None = None) -> None:
+        self.habits = habits  # where the file declares them
         sampled = min(_SAMPLE, max(_FIRST, _SAMPLE_CELLS // max(len(columns), 1)))
         self.on, self.step, self.rounds = on, max(1, rows // sampled), 0
         self._sampled = on.select_some(rows, sampled, first=_FIRST)
@@ -110,7 +111,7 @@ class Guessing:
         for name in [name for name, one in self.guesses.items() if "order" in one.ambiguous]:
             if self.step > 1 and self._add(name, self._find(name, f"{days.DAY_FIRST}|{days.MONTH_FIRST}")):
                 self.guesses[name] = judge(self.times[name], name=name)
-        habits = _habits(self.guesses)
+        habits = self.habits or _habits(self.guesses)
         for name, one in self.guesses.items():
             if "order" in one.ambiguous:
                 order = weekdays.order_shown(self.sample[name], [self.sample[other] for other in self.weekdays])

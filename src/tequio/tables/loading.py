@@ -11,12 +11,11 @@ from __future__ import annotations
 
 import bisect
 import csv
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
 from math import ceil
 from pathlib import Path
-from typing import TextIO
 
 import duckdb
 
@@ -30,8 +29,10 @@ from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
 from tequio.tables.reading.dialect import rows_of
-from tequio.tables.reading.runs import Run, Runs, as_rows
+from tequio.tables.reading.origins import Origins
+from tequio.tables.reading.runs import Runs
 from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
+from tequio.tables.widths import Fit
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
 _SPACES = "CASE WHEN {0} >= '!' AND {0} < '\u00a0' THEN false ELSE {0} IS NULL OR trim({0}) = '' END"  # trim is slow
@@ -51,6 +52,9 @@ class Loaded:
     gaps: list[int]
     findings: list[Finding] = field(default_factory=list)
     totals: Sequence[int] = ()  # the rowids of the rows that are totals of others, and stay
+    origins: Origins | None = None  # of a table that is made of several sheets
+    about: Mapping[str, str] | None = None  # of a transparency format: what its head says,
+    texts: Collection[str] = ()  # and the columns that it declares as text
 
     def number(self, rowid: int) -> int:
         """Return which row of the file a row of the table is."""
@@ -58,6 +62,14 @@ class Loaded:
         while (passed := bisect.bisect_right(self.gaps, number)) != number - self.first - rowid:
             number = self.first + rowid + passed
         return number
+
+    def name_row(self, rowid: int) -> int | str:
+        """Return what people are told of a row: its number, with its sheet where the table is made of several."""
+        return self.origins.name_row(self.number(rowid)) if self.origins else self.number(rowid)
+
+    def locate(self, findings: Iterable[Finding]) -> list[Finding]:
+        """Return findings as people are told them: with sheet and row, where the table is made of several."""
+        return self.origins.locate_findings(findings, self.columns) if self.origins else list(findings)
 
     def read_rows(self, columns: Sequence[str]) -> Iterator[tuple[str | None, ...]]:
         """Yield some columns of every row, in the order of the file."""
@@ -99,7 +111,12 @@ def load_table(
             read, source = _load_delimited(connection, source, scratch)
             margins = Margins()
         made = read.made
-        _set_aside(connection, [*read.long, *(margins.aside if margins else ())])
+        if isinstance(source, Sheet) and source.origins:
+            made.origins, made.totals = source.origins, [number - 1 for number in source.origins.totals]
+        if isinstance(source, Sheet) and source.declared:
+            made.about, made.texts = source.declared.about, {made.columns[at] for at in source.declared.texts}
+        apart = margins or made.origins
+        _set_aside(connection, [*read.long, *(apart.aside if apart else ())])
         told = _take_out(read, source.header, margins, keeps_inner=keeps_inner) if margins else []
         if margins:
             told += _drop_unused(made, source.header)
@@ -274,7 +291,7 @@ def _load_rows(
         made = Loaded(connection, columns, rows.count, 1, [])
         return _Read(made, _take_blank(made, "{0} IS NULL"), [])
     clean = scratch / "clean.csv"
-    fit = _Fit(len(columns), first)
+    fit = Fit(len(columns), first)
     with clean.open("w", encoding="utf-8", newline="") as file:
         # With both in its line break, the writer quotes cells that hold either.
         single = fit.write_runs(rows, file) if isinstance(rows, Runs) else rows
@@ -288,57 +305,6 @@ def _load_rows(
     if read != fit.kept:
         raise RuntimeError(f"{fit.kept} rows were written and {read} were read")
     return _Read(Loaded(connection, columns, fit.kept, fit.first or 1, fit.gaps), fit.blank, fit.aside, fit.short)
-
-
-class _Fit:
-    """Judges rows by their width: blank and too long ones are set aside, short ones are filled."""
-
-    def __init__(self, width: int, first: int | None) -> None:
-        self.width = width
-        self.first = self.next = first
-        self.kept = self.longest = 0
-        self.gaps: list[int] = []
-        self.blank: list[int] = []
-        self.aside: list[Row] = []
-        self.short: dict[int, int] = {}
-
-    def write_runs(self, rows: Runs, file: TextIO) -> Iterator[Row]:
-        """Write the runs that follow the last row as they are, and yield all other rows."""
-        for one in rows.remaining:
-            if isinstance(one, Run) and one.numbers[0] == self.next:
-                file.write(one.as_csv())
-                self.next, self.kept = one.numbers.stop, self.kept + len(one.numbers)
-                self.longest = max(self.longest, one.size)
-            else:
-                yield from as_rows([one])
-
-    def fit_rows(self, rows: Iterable[Row]) -> Iterator[Sequence[str | None]]:
-        """Yield the rows that fit, each as wide as the header."""
-        width = self.width
-        for number, cells in rows:
-            if self.next is None:
-                self.first = self.next = number
-            if not any(cells):
-                self.blank.append(number)
-                continue
-            fitted = cells if len(cells) == width else self._fit_row(number, cells)
-            if fitted is None:
-                continue
-            if number != self.next:
-                self.gaps.extend(range(self.next, number))
-            self.next = number + 1
-            self.kept += 1
-            self.longest = max(self.longest, sum(map(len, filter(None, fitted))))
-            yield fitted
-
-    def _fit_row(self, number: int, cells: list[str | None]) -> list[str | None] | None:
-        if len(cells) < self.width:
-            self.short[number] = len(cells)
-            return cells + [None] * (self.width - len(cells))
-        if any(cells[self.width :]):
-            self.aside.append((number, cells))
-            return None
-        return cells[: self.width]  # spreadsheets end lines with separators of columns that are not there
 
 
 def _read_csv(

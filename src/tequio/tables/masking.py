@@ -5,7 +5,7 @@ from __future__ import annotations
 from collections.abc import Sequence
 from dataclasses import replace
 
-from tequio.tables.finding import Example, Finding
+from tequio.tables.finding import Finding
 from tequio.tables.loading import Loaded
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.suspicion import Suspicion
@@ -31,7 +31,7 @@ def mask_findings(table: Loaded, findings: Sequence[Finding], suspicions: Sequen
 
 def drop_text(finding: Finding) -> Finding:
     """Return a finding with its rows, and without what stands in them."""
-    return replace(finding, examples=tuple(Example(one.row) for one in finding.examples if one.row))
+    return replace(finding, examples=tuple(replace(one, text="") for one in finding.examples if one.row))
 
 
 def _show_somebody(table: Loaded, findings: Sequence[Finding]) -> bool:

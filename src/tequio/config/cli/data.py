@@ -36,11 +36,23 @@ def refuse_folder(file: Path) -> Path:
 
 File = Annotated[Path, typer.Argument(metavar="FILE", help=_("The file."), exists=True, callback=refuse_folder)]
 Part = Annotated[str, typer.Option(help=_("Its sheet, layer, file or resource, where it holds several."))]
+Join = Annotated[
+    bool, typer.Option("--join-sheets", help=_("Join the sheets over which one table goes on, such as one a month."))
+]
 Rules = Annotated[Path | None, typer.Option(help=_("Rules, as a Table Schema in JSON."), exists=True, dir_okay=False)]
 Lists = Annotated[
     list[str] | None,
     typer.Option("--with", metavar="NAME=FILE", help=_("A list that the rules name; may be repeated.")),
 ]
+
+
+def choose_part(part: str, *, is_joined: bool) -> str:
+    """Return the part of a file that is read: the one that was named, or all sheets of its table."""
+    from tequio.tables.reading.sheet import ALL_SHEETS
+
+    if part and is_joined:
+        raise typer.BadParameter(_("Choose one sheet, or join them all: not both."), param_hint="--join-sheets")
+    return ALL_SHEETS if is_joined else part
 
 
 class FailOn(StrEnum):
@@ -71,17 +83,20 @@ def check(
     ] = DRIFT,
     junit: Annotated[Path | None, typer.Option(help=_("Write the report as JUnit XML, for a build server."))] = None,
     fail_on: Annotated[FailOn, typer.Option(help=_("With “error”, warnings alone end with 0."))] = FailOn.WARNING,
+    join_sheets: Join = False,
 ) -> int:
     from tequio.config.cli import data_checking
 
+    part = choose_part(part, is_joined=join_sheets)
     reports = data_checking.Reports(as_json, html, xlsx, junit, fails_warnings=fail_on is FailOn.WARNING)
     return data_checking.run_check(files, part, data_checking.read_terms(rules, lists, last, drift), reports)
 
 
 @command(_("Say where personal data stands in a table: by column, never showing it."), group=group)
-def personal(file: File, part: Part = "", as_json: Json = False) -> int:
+def personal(file: File, part: Part = "", as_json: Json = False, join_sheets: Join = False) -> int:
     from tequio.config.cli import data_checking
 
+    part = choose_part(part, is_joined=join_sheets)
     return data_checking.run_personal(file, part, as_json=as_json)
 
 
@@ -106,9 +121,11 @@ def convert(
     coarsen: Annotated[
         str, typer.Option(metavar="months|years", help=_("Make coarser the columns that single people out together."))
     ] = "",
+    join_sheets: Join = False,
 ) -> int:
     from tequio.config.cli import data_checking, data_writing
 
+    part = choose_part(part, is_joined=join_sheets)
     terms = data_checking.read_terms(rules, lists)
     if coarsen:
         return data_writing.run_coarsen(file, to, part, terms, aside, coarsen)
@@ -131,9 +148,11 @@ def describe(
             help=_("A dictionary that was filled in: its words go into the schema."), exists=True, dir_okay=False
         ),
     ] = None,
+    join_sheets: Join = False,
 ) -> int:
     from tequio.config.cli import data_writing
 
+    part = choose_part(part, is_joined=join_sheets)
     return data_writing.run_describe(file, to, part, dictionary, edited)
 
 
@@ -143,9 +162,11 @@ def query(
     sql: Annotated[str, typer.Argument(metavar="SQL", help=_("One SELECT, such as: SELECT count(*) FROM data"))],
     part: Part = "",
     as_json: Json = False,
+    join_sheets: Join = False,
 ) -> int:
     from tequio.config.cli import data_writing
 
+    part = choose_part(part, is_joined=join_sheets)
     return data_writing.run_query(file, sql, part, as_json=as_json)
 
 

@@ -124,7 +124,7 @@ def run_personal(file: Path, part: str, *, as_json: bool) -> int:
 
     with checked.load_file(file, part=part, keeps_inner=True) as table:
         found = scan(table.connection, number=table.number)
-    told = findings(found)
+    told = table.locate(findings(found))
     if as_json:
         print_json([one.as_json(tongue()) for one in told])
     else:

@@ -183,7 +183,7 @@ def _type_table(file: Path, part: str, terms: Terms, into: Path | None = None) -
     with checked.hold_file(file, replace(terms, is_personal=False), part=part) as held:
         source = hash_file(file / checked.DESCRIPTOR if file.is_dir() else file)
         version = publish(held.table, held.found, into or held.scratch / "version", source=source, sort=())
-        doubts = select_doubts([*held.found.findings, *version.findings])
+        doubts = select_doubts([*held.found.findings, *held.table.locate(version.findings)])
         if any(at.text for one in doubts for at in one.examples):  # standard error ends up in logs
             doubts = mask_findings(held.table, doubts, scan(held.table.connection, number=held.table.number))
         is_short = tell_doubts(file, doubts)

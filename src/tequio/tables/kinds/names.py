@@ -6,6 +6,7 @@ import re
 from dataclasses import dataclass
 
 from tequio.tables.kinds.words import fold_text
+from tequio.tables.reading.cells import strip_parent
 
 
 def _words(said: str) -> frozenset[str]:
@@ -55,7 +56,7 @@ class Name:
     @classmethod
     def from_header(cls, name: str) -> Name:
         """Part a name into words: “CveMun”, “cve_mun”, “CODMUN”, “C.P.”."""
-        parted = fold_text(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", name)).replace("%", " pct ")
+        parted = fold_text(re.sub(r"(?<=[a-z])(?=[A-Z])", " ", strip_parent(name))).replace("%", " pct ")
         return cls(
             tuple(re.findall("[a-z]+", _GLUED.sub(r"\1 ", re.sub(r"\b([a-z])\.", r"\1", parted).replace("_", " "))))
         )

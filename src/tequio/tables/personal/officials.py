@@ -16,7 +16,7 @@ _POSTS = re.compile(
 _OTHERS = re.compile(
     r"\b(beneficiari|vecin|victima|paciente|solicitante|denunciante|quejos|alumn|estudiante|becari|contribuyente"
     r"|derechohabiente|conyuge|espos|hij[oa]|madre|padre|familiar|dependiente|emergencia|acompanante|testigo|tutor"
-    r"|ciudadan|aspirante|candidat|proveedor|contratista|cliente)"
+    r"|ciudadan|aspirante|candidat|proveedor|contratista|cliente|contratante|licitante|oferente|oferta|cotizacion)"
 )
 
 

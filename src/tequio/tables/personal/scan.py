@@ -27,6 +27,7 @@ from tequio.tables.personal.sifting import Candidates, Few, Sought, find_candida
 from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion, Verdict
 from tequio.tables.personal.tally import Tally, judge_candidates
 from tequio.tables.personal.traits import Cells, Trait, list_row_keys
+from tequio.tables.reading.cells import strip_parent
 
 MOST_CANDIDATES = 200_000  # different texts of one kind in one column
 MOST_ROWS = 5  # numbers of rows that are told as examples
@@ -78,8 +79,8 @@ class _Look:
         self.source, self.place = source_with_places(table, (str(row[0]) for row in described))
         self.types = {str(row[0]): str(row[1]) for row in described if only is None or row[0] in only}
         self.columns = list(self.types)
-        self.plains = {str(row[0]): words(str(row[0])) for row in described}
-        self.setting = read_setting(self.plains.values())
+        self.plains = {str(row[0]): words(strip_parent(str(row[0]))) for row in described}
+        self.setting = read_setting({*self.plains.values(), *map(words, self.plains)})
 
     def thin(self, sample: int) -> None:
         """Look at every n-th row only."""

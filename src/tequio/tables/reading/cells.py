@@ -9,6 +9,7 @@ from tequio.tables.kinds.signs import MINUS
 from tequio.tables.kinds.unseen import tidy_cell
 
 Cells = Sequence[str | None]
+INSIDE = " › "  # between what a child sheet holds and the name of one of its columns
 
 _NUMBER = re.compile(
     rf"[{MINUS}+(]?\s*(?:\$|mxn|mn|usd|€)?\s*[{MINUS}+(]?(?:\d[\d,.’' ]*|[.,]\d+)(?:e[-+]?\d+)?\s*(?:[%)]|(?<=\d\d)-)?",
@@ -21,6 +22,11 @@ _YEAR = re.compile(r"(?:19|20)\d\d")
 def text_of(cell: str | None) -> str:
     """Return a cell's text without blanks around it."""
     return cell.strip() if cell else ""
+
+
+def strip_parent(column: str) -> str:
+    """Return the name that a column has in its own sheet, by which it is judged: “Gastos › Importe” is an amount."""
+    return column.rpartition(INSIDE)[2]
 
 
 def where_filled(row: Cells) -> list[int]:

@@ -2,12 +2,13 @@
 
 from __future__ import annotations
 
+from contextlib import ExitStack, closing
 from pathlib import Path
 from typing import TYPE_CHECKING
 
 from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading.delimited import Delimited, open_delimited
-from tequio.tables.reading.sheet import Sheet
+from tequio.tables.reading.sheet import ALL_SHEETS, Sheet
 from tequio.tables.reading.sniffing import Kind, kind_of
 
 if TYPE_CHECKING:
@@ -22,12 +23,14 @@ _PACKED = (Kind.GZIP, Kind.ZIP, Kind.BZIP2, Kind.XZ, Kind.ZSTD)
 def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DEFAULT) -> Source:
     """Open the table of a file; `part` names the sheet, layer or file inside it, where there are several.
 
+    ALL_SHEETS joins the sheets over which a table goes on; any other file is read as without it.
     Raises Unreadable, which says what to do instead. `scratch` is a folder for what must be written on the way.
     """
     kind = kind_of(path)
     if kind in _PACKED:
         unpacked = _take_out_file(kind, path, scratch, part, limits)
-        source = open_table(unpacked.path, scratch=scratch, part="" if kind is Kind.ZIP else part, limits=limits)
+        inner = "" if kind is Kind.ZIP and part != ALL_SHEETS else part
+        source = open_table(unpacked.path, scratch=scratch, part=inner, limits=limits)
         source.findings[:0] = unpacked.findings
         return source
     if kind is Kind.DELIMITED:
@@ -37,18 +40,18 @@ def open_table(path: Path, *, scratch: Path, part: str = "", limits: Limits = DE
 
         if sheet := jsonfast.read(path, scratch=scratch, is_lines=kind is Kind.NDJSON, limits=limits):
             return sheet
-    return _read_sheet(kind, path, part, limits)
+    return _read_sheet(kind, path, part, scratch, limits)
 
 
 def _take_out_file(kind: Kind, path: Path, scratch: Path, part: str, limits: Limits) -> Unpacked:
     from tequio.tables.reading import archive, streams
 
     if kind is Kind.ZIP:
-        return archive.unzip(path, scratch, member=part, limits=limits)
+        return archive.unzip(path, scratch, member="" if part == ALL_SHEETS else part, limits=limits)
     return (archive.gunzip if kind is Kind.GZIP else streams.unpack)(path, scratch, limits=limits)
 
 
-def _read_sheet(kind: Kind, path: Path, part: str, limits: Limits) -> Sheet:
+def _read_sheet(kind: Kind, path: Path, part: str, scratch: Path, limits: Limits) -> Sheet:
     match kind:
         case Kind.JSON:
             from tequio.tables.reading import jsons
@@ -65,8 +68,24 @@ def _read_sheet(kind: Kind, path: Path, part: str, limits: Limits) -> Sheet:
         case Kind.SHAPEFILE | Kind.GPKG:
             from tequio.tables.reading import geo
 
-            return geo.read(path, layer=part, limits=limits)
+            return geo.read(path, layer="" if part == ALL_SHEETS else part, limits=limits)
         case _:
-            from tequio.tables.reading import workbook
+            return _read_workbook(path, part, scratch, limits)
 
-            return workbook.read(path, sheet=int(part) if part.isdecimal() else part or None, limits=limits)
+
+def _read_workbook(path: Path, part: str, scratch: Path, limits: Limits) -> Sheet:
+    from tequio.tables.reading import transparency, workbook
+
+    with ExitStack() as opened:
+        book = opened.enter_context(closing(workbook.Book(path, limits)))
+        parts = book.survey.find_parts() if part == ALL_SHEETS else []
+        if len(parts) > 1:
+            from tequio.tables.reading.stack import stack_sheets
+
+            return stack_sheets(book, parts, scratch)
+        chosen = int(part) if part.isdecimal() else None if part in ("", ALL_SHEETS) else part
+        tab, sheet = book.find_table(chosen)
+        sheet, joined = transparency.read_format(book, tab, sheet, is_whole=chosen is None)
+        sheet.findings[:0] = book.describe_tabs(tab, joined, is_chosen=chosen is not None)
+        opened.pop_all()
+    return sheet

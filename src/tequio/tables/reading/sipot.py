@@ -1,21 +1,74 @@
-"""The header of a sheet of Mexico's national transparency formats (SIPOT), known by the rows above it.
+"""The head of a sheet of Mexico's national transparency formats (SIPOT): the rows down to its header.
 
 Two rows, mostly hidden, give each column a type and a field number. In the main sheet a title stands above them and
 “Tabla Campos” below; a child sheet (`Tabla_nnnnnn`) begins with them, and its first column is “ID”. The data are not
 asked, for there may be none; nor is the sheet's name, which a CSV lacks.
+
+Offices fill in “Reporte de Formatos”. The national platform exports “Informacion”, where one more column, without a
+name or a type, holds its own key of each row. The oldest formats call their other sheets “Tabla 123” and “hidden1”.
 """
 
 from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from dataclasses import dataclass
+from itertools import pairwise
 
+from tequio.kit.text import fold
 from tequio.tables.reading.cells import Cells, text_of, where_filled
 from tequio.tables.reading.likeness import could_name, is_filler
 
 _DEEPEST = 10  # filled rows, down to the header
 _TYPE = re.compile(r"\d\d?(?:\.0)?")
 _FIELD = re.compile(r"\d{3,7}(?:\.0)?")
+CATALOGUE_SHEET = re.compile(r"hidden_?(\d{1,4})(?:_tabla[_ ]?(\d+))?", re.IGNORECASE)
+CHILD_SHEET = re.compile(r"tabla[_ ]?(\d{3,})", re.IGNORECASE)
+_LABELS = {"titulo": "title", "nombre corto": "short_name", "descripcion": "description"}
+# The types of the columns. The others are an hour (5), a separator (11), a year (12) and dates (4, 13).
+TEXTS, AMOUNTS, CATALOGUE, CHILD = {"1", "2", "7", "8", "14"}, {"3", "6"}, "9", "10"
+
+
+@dataclass(frozen=True)
+class Field:
+    """What the head says of a column: its type, its number in the platform, and its place in the sheet, from 0."""
+
+    type: str = ""
+    number: str = ""
+    column: int = -1
+
+
+@dataclass(frozen=True)
+class Head:
+    """The `fields` of a table's columns, and `about` it: title, short_name, description."""
+
+    fields: Sequence[Field]
+    about: dict[str, str]
+    is_child: bool
+
+
+def read_head(top: Sequence[Cells], header: Sequence[str], left: int) -> Head | None:
+    """Read the rows of a sheet down to its header, whose table begins in column `left`; None if it is no format."""
+    if not top or find_header_row(top) != len(top) - 1:
+        return None
+    above = [{at: text_of(row[at]) for at in where_filled(row)} for row in top[:-1]]
+    types, numbers = (
+        next((row for row in above[::-1] if row and all(map(shape.fullmatch, row.values()))), {})
+        for shape in (_TYPE, _FIELD)
+    )
+    about = {}
+    for row, below in pairwise(above):
+        labels = {at: _LABELS[fold(label)] for at, label in row.items() if fold(label) in _LABELS}
+        if labels and below is not types:
+            about = {key: below[at] for at, key in ({0: "title"} | labels).items() if at in below}
+    fields, at = [], left
+    for name in header:  # the reader may have added columns, for the addresses of links
+        if at < len(top[-1]) and fold(name) == fold(text_of(top[-1][at])):
+            fields.append(Field(types.get(at, "").removesuffix(".0"), numbers.get(at, "").removesuffix(".0"), at))
+            at += 1
+        else:
+            fields.append(Field())
+    return Head(fields, about, fold(header[0]) == "id" and not about)
 
 
 def find_header_row(rows: Sequence[Cells]) -> int | None:
@@ -23,10 +76,17 @@ def find_header_row(rows: Sequence[Cells]) -> int | None:
     filled = [index for index, row in enumerate(rows) if where_filled(row)][:_DEEPEST]
     for place, index in enumerate(filled[1:], 1):
         row, above = rows[index], [rows[at] for at in filled[:place]]
-        is_main = set(_fold_cells(above[-1])) == {"tabla campos"}
+        is_main = set(_fold_cells(above[-1])) == {"tabla campos"} or _has_labels(above)
         if len(where_filled(row)) > 1 and could_name(row) and (is_main or _is_child(row, above)):
             return index
     return None
+
+
+def _has_labels(above: Sequence[Cells]) -> bool:
+    """Say whether a main sheet's labels and codes stand above a row: “Tabla Campos” goes with the first column."""
+    if len(above) < 3 or not any("nombre corto" in _fold_cells(row) for row in above[:-2]):
+        return False
+    return all(map(_TYPE.fullmatch, _fold_cells(above[-2]))) and all(map(_FIELD.fullmatch, _fold_cells(above[-1])))
 
 
 def _is_child(row: Cells, above: Sequence[Cells]) -> bool:

@@ -8,13 +8,14 @@ from __future__ import annotations
 
 import re
 import unicodedata
-from collections.abc import Mapping, Sequence
+from collections.abc import Collection, Mapping, Sequence
 
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Finding, note, warning
 from tequio.tables.reading import layout
 from tequio.tables.reading.cells import kind_of
 from tequio.tables.reading.grid import Tab, Top
+from tequio.tables.reading.sipot import CATALOGUE_SHEET, CHILD_SHEET
 
 _ABOUT = re.compile(
     r"(?:\d+ )?(?:portada|caratula|cubierta|presentacion|inicio|menu|indice(?: general| de (?:cuadros|tablas|hojas|"
@@ -29,6 +30,7 @@ _LABEL = re.compile(
     r"(?:titulo|nombre|fuente|fecha|autor|elabor[oa]|responsable|descripcion|cobertura|periodo|periodicidad|licencia|"
     r"contacto|correo|version|unidad|institucion|dependencia|notas?|tema|ultima|actualizacion|frecuencia|corte)\b"
 )
+_SUMMARY = re.compile(r"(?:total(?:es)?|resumen|acumulado|concentrado|consolidado|global|nacional|anual)\b.*")
 _TABLE, _ABOUT_DATA, _WORDS = range(3)
 
 
@@ -37,19 +39,37 @@ class Survey:
 
     def __init__(self, tabs: Sequence[Tab], tops: Mapping[Tab, Top | None]) -> None:
         self.tabs = tabs
-        self.tops = {tab: top for tab, top in tops.items() if top != []}
+        kept = set(omit_catalogues(tabs))
+        self.tops = {tab: top for tab, top in tops.items() if top != [] and tab in kept}
         self._headers = {tab: _find_names(top or []) for tab, top in self.tops.items()}
         self._names = {_fold(tab.name) for tab in tabs}
         self._kinds = {tab: self._judge_sheet(tab, top) for tab, top in self.tops.items()}
 
     def in_order(self, some: Sequence[Tab]) -> list[Tab]:
         """Return those that hold something, the one to read first: tables before all else."""
-        return sorted((tab for tab in some if tab in self.tops), key=lambda tab: self._kinds[tab] != _TABLE)
+        held = [tab for tab in some if tab in self.tops]
+        return sorted(held, key=lambda tab: (self._kinds[tab] != _TABLE, bool(CHILD_SHEET.fullmatch(tab.name))))
 
-    def findings(self, read: Tab) -> list[Finding]:
+    def find_parts(self) -> list[Tab]:
+        """Return the most visible sheets that hold one table, without those that are called their summary."""
+        visible = [tab for tab in self.tops if not tab.is_hidden and not CHILD_SHEET.fullmatch(tab.name)]
+        firsts = {frozenset(self._headers[tab]): tab for tab in visible[::-1] if self._kinds[tab] == _TABLE}
+        found = [
+            [first, *(tab for tab in visible if tab.number > first.number and self._goes_on(first, tab))]
+            for first in sorted(firsts.values(), key=lambda tab: tab.number)
+        ]
+        parts = max(found, key=len, default=[])
+        plain = [tab for tab in parts if not _SUMMARY.fullmatch(_fold(tab.name))]
+        return plain if len(plain) > 1 and self.share_header(parts[0], plain[0]) else parts
+
+    def share_header(self, one: Tab, other: Tab) -> bool:
+        """Say whether two sheets name the same columns, in any order."""
+        return self._headers[one] == self._headers[other]
+
+    def findings(self, read: Tab, joined: Collection[Tab] = ()) -> list[Finding]:
         """Say which sheets were passed over, and which hold rows that the table lacks."""
-        others = [tab for tab in self.tops if tab != read]
-        more = [tab for tab in others if self._goes_on(read, tab)]
+        others = [tab for tab in self.tops if tab != read and tab not in joined]
+        more = [tab for tab in others if read not in joined and self._goes_on(read, tab)]
         tables = [tab for tab in others if self._kinds[tab] == _TABLE and tab not in more]
         covers = [tab for tab in others if tab.number < read.number and not tab.is_hidden and tab not in more + tables]
         found = []
@@ -62,9 +82,9 @@ class Survey:
         if more:
             says = ngettext(
                 "The table of “%(sheet)s” seems to go on in another sheet, whose rows were not read: %(names)s. "
-                "Read it with --part, or join them in one sheet.",
+                "Join them with --join-sheets, or read it with --part.",
                 "The table of “%(sheet)s” seems to go on in %(n)s other sheets, whose rows were not read: %(names)s. "
-                "Read each with --part, or join them in one sheet.",
+                "Join them with --join-sheets, or read each with --part.",
             )
             said = warning("table-goes-on", says, count=len(more), sheet=read.name, names=list_names(more))
             found.append(said.as_loss())
@@ -118,6 +138,28 @@ class Survey:
         if tab.number < read.number or len(first) < 2 or not {"number", "date"} & set(first.values()):
             return False
         return any(first == {column: kind_of(cell) for column, cell in cells.items()} for _number, cells in ours[1:])
+
+
+def omit_catalogues(tabs: Sequence[Tab]) -> list[Tab]:
+    """Return the sheets but for the catalogues of a transparency format, which are rules of its columns."""
+    return [tab for tab in tabs if not CATALOGUE_SHEET.fullmatch(tab.name)] or list(tabs)
+
+
+def describe_others(tab: Tab, all_: Sequence[Tab]) -> list[Finding]:
+    """Say which sheets a workbook has beside the one that is read."""
+    others = [one for one in all_ if one != tab and not one.is_hidden]
+    hidden = [one for one in all_ if one.is_hidden]
+    found = []
+    if others:
+        says = ngettext(
+            "The sheet “%(sheet)s” is read. The file has another: %(names)s.",
+            "The sheet “%(sheet)s” is read. The file has %(n)s others: %(names)s.",
+        )
+        found.append(note("other-sheets", says, count=len(others), sheet=tab.name, names=list_names(others)))
+    if hidden:
+        says = ngettext("1 sheet is hidden: %(names)s.", "%(n)s sheets are hidden: %(names)s.")
+        found.append(note("hidden-sheets", says, count=len(hidden), names=list_names(hidden)))
+    return found
 
 
 def list_names(some: Sequence[Tab]) -> str:

@@ -10,14 +10,14 @@ import bisect
 import itertools
 import sys
 from collections import deque
-from collections.abc import Callable, Iterator, Sequence
-from contextlib import closing, suppress
+from collections.abc import Callable, Collection, Iterator, Sequence
+from contextlib import ExitStack, closing, suppress
 from dataclasses import dataclass, field, replace
+from functools import cached_property
 from pathlib import Path
 
 from tequio.kit.tongue import gettext_noop as _
-from tequio.kit.tongue import ngettext
-from tequio.tables.finding import Finding, note
+from tequio.tables.finding import Finding
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 from tequio.tables.reading import layout
 from tequio.tables.reading.cells import kind_of, where_filled
@@ -31,7 +31,7 @@ from tequio.tables.reading.quantities import is_quantity
 from tequio.tables.reading.runs import Run, Runs, Stretch, as_grid, as_rows, hold_back
 from tequio.tables.reading.sheet import Margins, Row, Sheet
 from tequio.tables.reading.sniffing import OLE, is_page
-from tequio.tables.reading.tabbing import Survey, list_names
+from tequio.tables.reading.tabbing import Survey, describe_others, omit_catalogues
 from tequio.tables.reading.xls import Xls
 from tequio.tables.reading.xlsx import Xlsx
 
@@ -47,30 +47,63 @@ def tabs(path: Path, *, limits: Limits = DEFAULT) -> list[Tab]:
 
 def read(path: Path, *, sheet: str | int | None = None, limits: Limits = DEFAULT) -> Sheet:
     """Read a sheet by its name or number (from 1); without one, the first visible one that holds a table."""
-    package = _open_file(path, limits)
-    try:
-        book = _book(package)
-        if not book.tabs:
+    with ExitStack() as opened:
+        book = opened.enter_context(closing(Book(path, limits)))
+        tab, found = book.find_table(sheet)
+        found.findings[:0] = book.describe_tabs(tab, is_chosen=sheet is not None)
+        opened.pop_all()
+    return found
+
+
+class Book:
+    """An open workbook, for whoever reads several of its sheets; close it."""
+
+    def __init__(self, path: Path, limits: Limits = DEFAULT) -> None:
+        self.limits = limits
+        with ExitStack() as opened:
+            self._package = opened.enter_context(closing(_open_file(path, limits)))
+            self.reader = _book(self._package)
+            opened.pop_all()
+        self.tabs = self.reader.tabs
+
+    def close(self) -> None:
+        """Close its file."""
+        self._package.close()
+
+    @cached_property
+    def survey(self) -> Survey:
+        """What its sheets hold."""
+        return Survey(self.tabs, self.reader.tops(layout.SAMPLE))
+
+    def find_table(self, sheet: str | int | None = None) -> tuple[Tab, Sheet]:
+        """Begin the sheet that `read` reads. The workbook is closed after its last row."""
+        if not self.tabs:
             raise Unreadable("empty", _("The workbook has no sheets."))
-        wanted = [tab for tab in book.tabs if not tab.is_hidden] or book.tabs
-        survey = Survey(book.tabs, book.tops(layout.SAMPLE)) if sheet is None and len(book.tabs) > 1 else None
-        tried = survey.in_order(wanted) if survey else wanted
-        for tab in tried if sheet is None else [_choose_tab(book.tabs, sheet)]:
-            found = _begin(package, book, tab)
-            if found is not None:
-                found.findings[:0] = survey.findings(tab) if survey else []
-                return found
+        listed = omit_catalogues(self.tabs)
+        wanted = [tab for tab in listed if not tab.is_hidden] or listed
+        tried = self.survey.in_order(wanted) if sheet is None and len(listed) > 1 else wanted
+        for tab in tried if sheet is None else [_choose_tab(self.tabs, sheet)]:
+            if found := _begin(self._package, self.reader, tab):
+                return tab, found
         raise Unreadable(
             "empty", _("The sheet “%(name)s” is empty."), name=(wanted[0].name if sheet is None else str(sheet))
         )
-    except BaseException:
-        package.close()
-        raise
+
+    def read_tab(self, tab: Tab, *, below: Sheet | None = None) -> Sheet | None:
+        """Begin one more sheet, None if it is empty. `below` is the sheet whose table it goes on, without a header."""
+        return _begin(self._package, self.reader, tab, below and below.margins, is_last=False)
+
+    def describe_tabs(self, tab: Tab, joined: Collection[Tab] = (), *, is_chosen: bool) -> list[Finding]:
+        """Say which other sheets there are; unless one `is_chosen`, also those whose rows the table lacks."""
+        listed = [one for one in omit_catalogues(self.tabs) if one not in joined]
+        lacking = self.survey.findings(tab, joined) if len(listed) > 1 and not is_chosen else []
+        return [*lacking, *describe_others(tab, listed)]
 
 
 def read_all(path: Path, *, limits: Limits = DEFAULT) -> Iterator[Sheet]:
     """Read every sheet that is not empty, hidden ones too, one after the other."""
-    for tab in tabs(path, limits=limits):
+    listed = tabs(path, limits=limits)
+    for tab in listed:
         package = _open_file(path, limits)
         try:
             found = _begin(package, _book(package), tab)
@@ -80,6 +113,7 @@ def read_all(path: Path, *, limits: Limits = DEFAULT) -> Iterator[Sheet]:
         if found is None:
             package.close()
         else:
+            found.findings[:0] = describe_others(tab, listed)
             yield found
 
 
@@ -116,18 +150,25 @@ def _choose_tab(tabs_: Sequence[Tab], sheet: str | int) -> Tab:
     raise Unreadable("no-such-sheet", says, sheet=str(sheet), names=names)
 
 
-def _begin(package: Package | Xls | Page, book: Xlsx | Ods | Xls | Page, tab: Tab) -> Sheet | None:
+def _begin(
+    package: Package | Xls | Page,
+    book: Xlsx | Ods | Xls | Page,
+    tab: Tab,
+    below: Margins | None = None,
+    *,
+    is_last: bool = True,
+) -> Sheet | None:
     """Read the top of a sheet, None if it is empty; the package stays open until its rows have been read."""
     reading = _start_reading(book, tab, package.limits)
-    if not reading.begin():
+    if not reading.begin(below):
         return None
     if (links := reading.seen.links).is_expected:  # only the last row tells which columns need one for addresses
         deque(reading.rows([]), maxlen=0)
         reading = _start_reading(book, tab, package.limits)
         reading.seen.links.columns = sorted(links.hiding)
-        reading.begin()
-    findings = [*_of_tabs(tab, book.tabs), *reading.findings]
-    rows = Runs(_close_after(reading.rows(findings), package))
+        reading.begin(below)
+    findings = reading.findings
+    rows = Runs(_close_after(reading.rows(findings), package) if is_last else reading.rows(findings))
     return Sheet(tab.name, reading.seen.links.widen_header(reading.header), rows, findings, reading.margins)
 
 
@@ -139,22 +180,6 @@ def _start_reading(book: Xlsx | Ods | Xls | Page, tab: Tab, limits: Limits) -> _
 def _close_after(rows: Iterator[Row | Run], package: Package | Xls | Page) -> Iterator[Row | Run]:
     with closing(package):
         yield from rows
-
-
-def _of_tabs(tab: Tab, all_: Sequence[Tab]) -> list[Finding]:
-    others = [one for one in all_ if one != tab and not one.is_hidden]
-    hidden = [one for one in all_ if one.is_hidden]
-    found = []
-    if others:
-        says = ngettext(
-            "The sheet “%(sheet)s” is read. The file has another: %(names)s.",
-            "The sheet “%(sheet)s” is read. The file has %(n)s others: %(names)s.",
-        )
-        found.append(note("other-sheets", says, count=len(others), sheet=tab.name, names=list_names(others)))
-    if hidden:
-        says = ngettext("1 sheet is hidden: %(names)s.", "%(n)s sheets are hidden: %(names)s.")
-        found.append(note("hidden-sheets", says, count=len(hidden), names=list_names(hidden)))
-    return found
 
 
 @dataclass
@@ -176,12 +201,20 @@ class _Reading:
         """Return the number of columns."""
         return len(self.header)
 
-    def begin(self) -> bool:
-        """Read the first rows and find the header among them; say whether there are any."""
+    def begin(self, below: Margins | None = None) -> bool:
+        """Read the first rows and find the header among them, or take the one it stands `below`; say if it has any."""
         while len(self.top) < layout.SAMPLE and (one := next(self.grid, None)):
             self.top += as_grid([one])
         if not self.top:
             return False
+        if below:
+            self.first, self.left, self.header = self.top[0][0], below.left, below.names
+        else:
+            self._find_header()
+        self.seen.marks.begin(self.first, range(self.left, self.left + self.width))
+        return True
+
+    def _find_header(self) -> None:
         numbers, rows = _square_rows(self.top[: layout.SAMPLE])
         place = {number: index for index, number in enumerate(numbers)}
         spans = [
@@ -200,8 +233,8 @@ class _Reading:
         names += [""] * (right - len(names))
         self.header = names[self.left : right]
         self.findings = layout.header_findings(rows, found, numbers)
-        self.seen.marks.begin(self.first, range(self.left, right))
-        return True
+        self.margins.top = rows[: found.header_rows[-1] + 1] if found.header_rows else []
+        self.margins.names, self.margins.left = self.header, self.left
 
     def rows(self, findings: list[Finding]) -> Iterator[Row | Run]:
         """Yield the rows of the table; what was seen is added to the findings at the end."""

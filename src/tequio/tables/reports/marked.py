@@ -18,6 +18,7 @@ from tequio.kit.tongue import ENGLISH, Tongue
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import engine
 from tequio.tables.assessment import Assessment
+from tequio.tables.finding import Example
 from tequio.tables.loading import Loaded
 from tequio.tables.rules.local import Local
 from tequio.tables.rules.rule import Drift, Listed, Unique
@@ -38,7 +39,7 @@ def write(path: Path, table: Loaded, found: Assessment, *, tongue: Tongue = ENGL
     listed = book.create_sheet(tongue.gettext(_FINDINGS))
     listed.append([_styled_cell(listed, tongue.gettext(one), font=_BOLD) for one in _HEADS])
     for finding in found.findings:
-        rows = ", ".join(str(one.row) for one in finding.examples)
+        rows = ", ".join(one.place for one in finding.examples)
         words = [tongue.gettext(str(finding.severity)), finding.column, finding.count, finding.say(tongue), rows]
         listed.append([_styled_cell(listed, word) for word in words])
     _write_rows(book.create_sheet(tongue.gettext(_ROWS)), table, found, tongue)
@@ -50,7 +51,7 @@ def write_mending(lines: Sequence[Mapping[str, Any]], faults: Mapping[str, Any],
     say, book = tongue.gettext, Workbook(write_only=True)
     listed = _begin_sheet(book, say(_FINDINGS), [say(one) for one in _HEADS], (14, 24, 10, 110, 40))
     for one in lines:
-        rows = ", ".join(str(at["row"]) for at in one["examples"] if at["row"])
+        rows = ", ".join(Example(**at).place for at in one["examples"] if at["row"])
         words = [say(one["severity"]), one["column"], one["count"], one["text"], rows]
         listed.append([_styled_cell(listed, word) for word in words])
     columns, hidden = faults.get("columns", []), set(faults.get("hidden", ()))
@@ -87,7 +88,7 @@ def _write_rows(sheet: Any, table: Loaded, found: Assessment, tongue: Tongue) ->
     cells = ", ".join(map(engine.quote_name, table.columns))
     wanted = f"SELECT rowid, {cells} FROM data WHERE rowid IN ({ids}) ORDER BY rowid"
     for rowid, *row in table.connection.execute(wanted).fetchall() if ids else ():
-        line = [_styled_cell(sheet, table.number(rowid))]
+        line = [_styled_cell(sheet, table.name_row(rowid))]
         for column, text in zip(table.columns, row, strict=True):
             why = faults[rowid].get(column)
             shown = tongue.gettext(_HIDDEN) if column in hidden and text else text

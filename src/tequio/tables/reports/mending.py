@@ -1,6 +1,6 @@
 """What whoever delivered a file is told of it, as plain JSON in both languages. marked.py makes a workbook of it.
 
-findings  [{code, severity, column, count, is_loss, text: {en, es}, examples: [{row, text}]}]
+findings  [{code, severity, column, count, is_loss, text: {en, es}, examples: [{row, text, sheet?}]}]
 faults    {columns, rows: [[its number in the file, its cells, {place of a column: [places of findings]}]], is_cut}
 """
 
@@ -57,7 +57,7 @@ def say_in_both(what: Finding | Score | Unreadable) -> dict[str, str]:
 
 def tell_privately(finding: Finding) -> dict[str, Any]:
     """Return a finding for whoever delivered the file: it may quote cells."""
-    examples = [{"row": one.row, "text": one.text[:_LONGEST]} for one in finding.examples]
+    examples = [replace(one, text=one.text[:_LONGEST]).as_json() for one in finding.examples]
     return _count_finding(finding) | {"is_loss": is_lost(finding), "text": say_in_both(finding), "examples": examples}
 
 
@@ -101,10 +101,15 @@ def locate_faults(
     )
     wanted = f"SELECT rowid, {cells} FROM data WHERE rowid IN (SELECT unnest(?::BIGINT[])) ORDER BY rowid"
     lines = [
-        [table.number(rowid), row, {str(column): places for column, places in marks[rowid].items()}]
+        [table.name_row(rowid), row, {str(column): places for column, places in marks[rowid].items()}]
         for rowid, *row in (table.connection.execute(wanted, [chosen]).fetchall() if chosen else ())
     ]
-    return located, {"columns": table.columns, "hidden": sorted(hidden), "rows": lines, "is_cut": len(marks) > most}
+    return table.locate(located), {
+        "columns": table.columns,
+        "hidden": sorted(hidden),
+        "rows": lines,
+        "is_cut": len(marks) > most,
+    }
 
 
 def _find_rows(table: Loaded, found: Assessment, finding: Finding, most: int) -> list[int]:

@@ -74,7 +74,9 @@ def _score_html(one: Score, tongue: Tongue) -> str:
 
 
 def _finding_html(one: Finding, tongue: Tongue) -> str:
-    rows = ", ".join(f"{at.row}" + (f" ({_value_html(at.text)})" if at.text else "") for at in one.examples[:_MOST])
+    rows = ", ".join(
+        escape(at.place) + (f" ({_value_html(at.text)})" if at.text else "") for at in one.examples[:_MOST]
+    )
     rows += "…" if rows and one.count > _MOST else ""
     where = f"<br><small>{escape(tongue.gettext(_ROWS)) % {'rows': rows}}</small>" if rows else ""
     severity = escape(tongue.gettext(str(one.severity)))

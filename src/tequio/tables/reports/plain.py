@@ -52,7 +52,7 @@ def spell_finding(finding: Finding, tongue: Tongue = ENGLISH) -> Iterator[str]:
     """Yield a finding, and below it each of its places with what stands there."""
     yield _finding_line(finding, tongue)
     for one in finding.examples:
-        place = [tongue.gettext(_ROW) % {"row": one.row}] if one.row else []
+        place = [tongue.gettext(_ROW) % {"row": escape_text(one.place)}] if one.row else []
         yield "  " + ": ".join([*place, *([escape_text(one.text)] if one.text else [])])
     if finding.count > len(finding.examples) > 0:
         yield "  …"
@@ -121,7 +121,7 @@ def _finding_line(finding: Finding, tongue: Tongue) -> str:
 
 
 def _place_text(one: Example) -> str:
-    return f"{one.row} ({escape_text(one.text)})" if one.text else str(one.row)
+    return escape_text(f"{one.place} ({one.text})" if one.text else one.place)
 
 
 def _places(finding: Finding, tongue: Tongue) -> str:

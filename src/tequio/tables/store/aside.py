@@ -1,6 +1,6 @@
 """All that a file holds and its published table does not, as a CSV: rows set aside, and cells left without a value.
 
-row     its number in the file
+row     its number in the file; after its sheet, where the table is made of several
 column  empty for a whole row
 reason  `set-aside` for a row; for a cell `unread` (not what its column holds) or `no-value` (a word for none)
 text    what stood there; the cells of a row as one line of CSV. An apostrophe goes before what could be a formula
@@ -17,6 +17,7 @@ from typing import Any
 
 from tequio.kit import text
 from tequio.tables import engine
+from tequio.tables.finding import Example
 from tequio.tables.loading import Loaded
 from tequio.tables.store.publishing import Version
 
@@ -28,10 +29,14 @@ def write_aside(table: Loaded, version: Version, to: Path) -> None:
     emptied = _stream_rows(table, f'SELECT "row", "column", {reason}, "text" FROM {cells} WHERE trim("text") <> \'\'')
     rows = _stream_rows(table, "SELECT number, cells FROM aside ORDER BY number")
     lacking = ((number, "", "set-aside", _join_cells(row)) for number, row in rows if any(row))
+    places = {name: at for at, name in enumerate(table.columns)}
     with to.open("w", encoding="utf-8", errors="replace", newline="") as file:
         writer = csv.writer(file)
         writer.writerow(("row", "column", "reason", "text"))
         for row, column, why, said in heapq.merge(lacking, emptied, key=lambda one: one[0]):
+            if table.origins:
+                sheet, row = table.origins.locate_cell(row, places.get(column, -1))
+                row = text.cell(Example(row, sheet=sheet).place)
             writer.writerow((row, text.cell(column), why, text.cell(said)))
 
 

@@ -26,12 +26,15 @@ from tequio.tables.personal.coarsening import write_decisions
 from tequio.tables.personal.decisions import Decisions, Do
 from tequio.tables.personal.officials import list_official_names
 from tequio.tables.reading import workbook
+from tequio.tables.reading.sheet import ALL_SHEETS
 from tequio.tables.reading.sniffing import Kind, kind_of
+from tequio.tables.reading.tabbing import omit_catalogues
 from tequio.tables.reports import differing, mending
 from tequio.tables.store import casting, files, screening
 from tequio.tables.store.diff import diff
 from tequio.tables.store.exporting import as_csv
 from tequio.tables.store.formulas import find_formulas
+from tequio.tables.store.proposal import propose_description
 from tequio.tables.store.publishing import Version, publish
 from tequio.tables.store.roles import KEY, find_repeated_key, find_roles
 from tequio.tables.store.scores import tell_quality, tell_scores
@@ -106,10 +109,9 @@ def prepare_version(
     `tell` hears of each step after the reading: screening, writing, comparing.
     """
     sheets = list_sheets(file)
+    part = ALL_SHEETS if sheets and asked.sheet == ALL_SHEETS else str(sheets.get(asked.sheet, ""))
     with ExitStack() as stack:
-        held = stack.enter_context(
-            checked.hold_file(file, checked.Terms(limits=limits), part=str(sheets.get(asked.sheet, "")))
-        )
+        held = stack.enter_context(checked.hold_file(file, checked.Terms(limits=limits), part=part))
         tell("screening")
         if not held.table.rows:
             raise Unreadable("no-rows", _("The table has a header and no rows. Check that you chose the right file."))
@@ -135,13 +137,14 @@ def prepare_version(
         formulas = find_formulas(opened, version, has_rows=not screened.is_treated)
         version = replace(version, findings=(*version.findings, *formulas))
         preview = [list(map(_cell_text, row)) for row in opened.execute(f"FROM data LIMIT {_PREVIEW}").fetchall()]
+        report["proposal"] = propose_description(opened, columns, held.table.about)
         key = list(asked.key) or [one["name"] for one in columns if one["role"] == KEY]
         tell("comparing")
         with ThreadPoolExecutor(1) as beside:
             finishing = beside.submit(_finish_files, version, opened, into)
             changes, examples = compare_versions(before, version.database, key) if before else ({}, [])
         hashes = finishing.result()  # here a full disk still becomes a refusal
-    report |= _tell_findings(findings, screened, version.findings)
+    report |= _tell_findings(findings, screened, screened.table.locate(version.findings))
     report |= {"preview": preview, "changes": changes, "changed": examples}
     told = tell_quality(screened, version, decided, len(marked.table.columns))
     return Prepared(into, version.id, source, version.rows, hashes, columns, told, changes, report)
@@ -151,7 +154,7 @@ def list_sheets(file: Path) -> dict[str, int]:
     """Return the number of each sheet of a workbook by its name; nothing of another file. Raises Unreadable."""
     if checked.is_package(file) or kind_of(file) not in (Kind.XLSX, Kind.XLS, Kind.ODS):
         return {}
-    return {tab.name: tab.number for tab in workbook.tabs(file) if not tab.is_hidden}
+    return {tab.name: tab.number for tab in omit_catalogues(workbook.tabs(file)) if not tab.is_hidden}
 
 
 def _review_table(held: checked.Held, decided: Decisions) -> tuple[list[Finding], dict[str, Any]]:
@@ -188,7 +191,9 @@ def _tell_screening(held: checked.Held, screened: Screened, decided: Decisions) 
     suspects = []
     for name in held.table.columns:
         if mine := [one for one in screened.suspicions if one.column == name]:
-            said = personal.findings(replace(one, column=one.together[0]) if one.together else one for one in mine)
+            said = held.table.locate(
+                personal.findings(replace(one, column=one.together[0]) if one.together else one for one in mine)
+            )
             suspect = {
                 "column": name,
                 "kinds": {one.kind: str(one.confidence) for one in mine},

@@ -105,6 +105,7 @@ def treat_table(held: Held, decided: Decisions, seen: Seen) -> Screened:
     connection.execute("DROP TABLE treated")
     of_file = [one for one in held.table.findings if not list_columns(one, altered)]
     table = Loaded(connection, list(treated.columns), treated.rows, 2, [], of_file)
+    table.about, table.texts = held.table.about, set(held.table.texts) & set(table.columns)
     found = _restore_repeated(assess(table), held.found)
     known = {(one.column, one.kind) for one in first}
     again = [replace(one, rows=()) for one in found.suspicions if one.needs_decision]

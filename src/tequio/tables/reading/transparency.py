@@ -1,0 +1,117 @@
+"""A workbook of the national transparency formats (SIPOT) as one table: its main sheet, with its children beside it."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Iterable, Iterator
+from dataclasses import replace
+
+from tequio.kit.text import fold
+from tequio.kit.tongue import gettext_noop as _
+from tequio.kit.tongue import ngettext
+from tequio.tables.finding import Finding, note, warning
+from tequio.tables.reading import catalogues, sipot
+from tequio.tables.reading.cells import kind_of
+from tequio.tables.reading.children import Child, Join
+from tequio.tables.reading.grid import Tab
+from tequio.tables.reading.likeness import is_filler
+from tequio.tables.reading.seen import Seen
+from tequio.tables.reading.sheet import Declared, Row, Sheet
+from tequio.tables.reading.tabbing import list_names
+from tequio.tables.reading.workbook import Book
+
+PLATFORM_KEY = "Clave en la plataforma"
+_SHEET_IN_NAME = re.compile(r"\s*\(?Tabla[_ ]?(\d{3,})\)?\s*$", re.IGNORECASE)
+
+
+def read_format(book: Book, tab: Tab, sheet: Sheet, *, is_whole: bool) -> tuple[Sheet, list[Tab]]:
+    """Return a sheet as its head says it is, and the sheets that were joined to it; any other sheet as it came."""
+    head = _read_head(sheet)
+    if head is None:
+        return sheet, []
+    sheet = _declare_sheet(book, tab, sheet, head)
+    if head.is_child:
+        return sheet, []
+    if title := head.about.get("title"):
+        says = _("This is the transparency format “%(title)s”. Its head is no data.")
+        sheet.findings.insert(0, note("transparency-format", says, title=" ".join(title.split())[:250]))
+    links = _find_links(book, sheet, head) if is_whole else {}
+    children, joined, empty = [], [], []
+    for at, other in links.items():
+        found = book.read_tab(other) if other else None
+        if other and found and (its := _read_head(found)) and its.is_child:
+            label = _SHEET_IN_NAME.sub("", sheet.header[at])
+            child = Child(_declare_sheet(book, other, found, its), its, at, label, book.limits)
+            children.append(child)
+            joined.append(other)
+            empty += [] if child.rows else [other]
+        elif found is None:
+            sheet.findings.append(_tell_missing(sheet.header[at]))
+    if not children:
+        return sheet, []
+    says = ngettext(
+        "The sheet %(names)s has no rows, and adds no columns.",
+        "%(n)s sheets have no rows, and add no columns: %(names)s.",
+    )
+    told = [note("child-empty", says, count=len(empty), names=list_names(empty))] if empty else []
+    return Join(sheet, head, children, book.limits).make_sheet(told), joined
+
+
+def _read_head(sheet: Sheet) -> sipot.Head | None:
+    return sipot.read_head(sheet.margins.top, sheet.header, sheet.margins.left) if sheet.margins else None
+
+
+def _tell_missing(column: str) -> Finding:
+    says = _("Column “%(column)s” points to a sheet that is not in the file. If you deleted it, export the file again.")
+    return warning("child-missing", says, column=" ".join(column.split()))
+
+
+def _find_links(book: Book, sheet: Sheet, head: sipot.Head) -> dict[int, Tab | None]:
+    """Return the child sheet of each column that holds its IDs: the sheet bears that column's number."""
+    tabs = {name[1]: one for one in book.tabs if (name := sipot.CHILD_SHEET.fullmatch(one.name))}
+    links: dict[int, Tab | None] = {}
+    for at, one in enumerate(head.fields):
+        named = _SHEET_IN_NAME.search(sheet.header[at])
+        if named or one.type == sipot.CHILD:
+            links[at] = (tabs.pop(named[1], None) if named else None) or tabs.pop(one.number, None)
+    return links
+
+
+def _declare_sheet(book: Book, tab: Tab, sheet: Sheet, head: sipot.Head) -> Sheet:
+    """Return a sheet with what its head declares, whose rows are held to their catalogues as they are read."""
+    header = [" ".join(name.split()) for name in sheet.header]
+    declared = Declared(head.about, {at for at, one in enumerate(head.fields) if one.type == sipot.CATALOGUE})
+    declared.texts |= {at for at, one in enumerate(head.fields) if one.type == sipot.CHILD}
+    key = int(head.is_child)
+    if key < len(header) and not header[key] and not head.fields[key].type:
+        header[key] = PLATFORM_KEY
+        declared.texts.add(key)
+    allowed = catalogues.read_catalogues(book, tab, sheet, head)
+    free = {at for at, one in enumerate(head.fields) if one.type in sipot.TEXTS}
+    made = replace(sheet, header=header, declared=declared)
+    made.rows = _check_rows(sheet.rows, made, allowed, free, declared.texts)
+    return made
+
+
+def _check_rows(
+    rows: Iterable[Row], sheet: Sheet, allowed: dict[int, set[str]], free: set[int], texts: set[int]
+) -> Iterator[Row]:
+    """Yield the rows. A column of `free` text that has a word is among the `texts`: no cell of it is a wrong number."""
+    seen = Seen(catalogues.WORDS)
+    for number, cells in rows:
+        for at, values in allowed.items():
+            if (cell := cells[at]) and (folded := fold(cell)) and folded not in values:
+                seen.add(catalogues.OUTSIDE, number, at, cell[:200])
+        if worded := [at for at in free if kind_of(cells[at]) == "text" and not is_filler(cells[at])]:
+            texts.update(worded)
+            free.difference_update(worded)
+        yield number, cells
+    sheet.findings[:] = [one for one in sheet.findings if not _is_of_head(one, sheet)]
+    sheet.findings += seen.findings(dict(enumerate(sheet.header)))
+
+
+def _is_of_head(finding: Finding, sheet: Sheet) -> bool:
+    """Say whether a finding tells only what every format has: rows above its header, some of them hidden."""
+    if finding.code == "hidden-rows" and sheet.margins and finding.count == len(finding.examples):
+        return all(one.row < len(sheet.margins.top) for one in finding.examples)
+    return finding.code == "header-below-title"

@@ -1,0 +1,36 @@
+"""What a transparency format says of itself, for whoever must describe it as a dataset."""
+
+from __future__ import annotations
+
+import re
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from tequio.kit.text import fold
+from tequio.tables import engine
+
+# By what is proposed: the name of the column that says it, its kind, and how it is taken from that column.
+_COLUMNS = {
+    "unit": (r"area(\(s\))? responsable(\(s\))? (que genera|de la informacion).*", "string", "mode({})"),
+    "first_day": (r"fecha de inicio del periodo que se informa.*", "date", "min({})"),
+    "last_day": (r"fecha de termino del periodo que se informa.*", "date", "max({})"),
+    "sex": (r"(.*(->|›) )?sexo\b.*", "string", "any_value({0}) FILTER ({0} ILIKE '%mujer%' OR {0} ILIKE '%hombre%' OR "
+            "{0} ILIKE 'femenino' OR {0} ILIKE 'masculino')"),
+}  # fmt: skip
+
+
+def propose_description(
+    opened: engine.Readable, columns: Sequence[Mapping[str, Any]], about: Mapping[str, str] | None
+) -> dict[str, str]:
+    """Return its head, and from the columns that are published its unit, its days and a sex; nothing of other files."""
+    if about is None:
+        return {}
+    found = dict(about)
+    with engine.read_database(opened) as connection:
+        for key, (pattern, kind, taken) in _COLUMNS.items():
+            for one in columns:
+                if key not in found and one["kind"] == kind and re.fullmatch(pattern, fold(one["name"])):
+                    asked = f"SELECT {taken.format(engine.quote_name(one['name']))} FROM data"
+                    [(value,)] = connection.execute(asked).fetchall()
+                    found |= {key: str(value)[:250]} if value else {}
+    return found

@@ -1,0 +1,75 @@
+"""A table over many sheets is joined on request, each sheet judged by itself."""
+
+from __future__ import annotations
+
+import json
+from pathlib import Path
+
+import pytest
+from typer.testing import CliRunner
+
+from tequio.config.cli.data import group
+from tequio.tables.checked import load_file
+from tequio.tables.reading.sheet import ALL_SHEETS
+from tequio.tables.tests.books import Rows, write_sheets
+
+pytestmark = pytest.mark.slow
+
+HEADER = ["Obra", "Fecha", "Monto"]
+JANUARY: Rows = [HEADER, ["Pozo", "2025-01-13", 100], ["Puente", "2025-01-20", 250]]
+FEBRUARY: Rows = [HEADER, ["Banqueta", "2025-02-14", 30], ["Parque", "2025-02-21", 45]]
+ROWS = [
+    ("Enero", "Pozo", "100"),
+    ("Enero", "Puente", "250"),
+    ("Febrero", "Banqueta", "30"),
+    ("Febrero", "Parque", "45"),
+]
+BOTH: Rows = [HEADER, ["Enero", "2025-01-31", 350], ["Febrero", "2025-02-28", 75]]
+
+
+def join(folder: Path, sheets: dict[str, Rows]) -> tuple[list[tuple[str | None, ...]], dict[str, list[str]]]:
+    with load_file(write_sheets(folder / "x", sheets, "ods"), part=ALL_SHEETS) as table:
+        grave = [one for one in table.findings if one.severity != "note"]
+        return list(table.read_rows(["Hoja", "Obra", "Monto"])), {
+            x.code: [at.place for at in x.examples] for x in grave
+        }
+
+
+@pytest.mark.parametrize(
+    "second",
+    [
+        [["Obras de febrero"], [], ["MONTO", "obra ", "Fecha"], *([row[2], row[0], row[1]] for row in FEBRUARY[1:])],
+        FEBRUARY[1:],
+    ],
+    ids=["another order below a title", "no header"],
+)
+def test_the_rows_of_every_sheet_follow_each_other(tmp_path: Path, second: Rows) -> None:
+    assert join(tmp_path, {"Enero": JANUARY, "Febrero": second, "Marzo": [HEADER]}) == (ROWS, {})
+
+
+def test_each_sheets_total_is_no_data_and_is_told_with_its_sheet(tmp_path: Path) -> None:
+    sheets = {"Enero": [*JANUARY, ["Total", None, 350]], "Febrero": [*FEBRUARY, ["TOTAL", None, 75]]}
+
+    assert join(tmp_path, sheets) == (ROWS, {"totals-row": ["Enero!4", "Febrero!4"]})
+
+
+@pytest.mark.parametrize("first", [{"Resumen": BOTH}, {"Metas": [["Mes", "Meta"], ["Enero", 1], ["Febrero", 2]]}])
+def test_a_summary_or_another_table_is_left_out_and_told(tmp_path: Path, first: dict[str, Rows]) -> None:
+    assert join(tmp_path, first | {"Enero": JANUARY, "Febrero": FEBRUARY}) == (ROWS, {"sheets-not-read": []})
+
+
+def test_a_sheet_that_adds_up_the_others_under_any_name_is_warned_of(tmp_path: Path) -> None:
+    assert set(join(tmp_path, {"Enero": JANUARY, "Febrero": FEBRUARY, "Bimestre": BOTH})[1]) == {"sheet-of-totals"}
+
+
+def test_the_commands_join_on_request_and_name_sheet_and_row(tmp_path: Path) -> None:
+    file = str(write_sheets(tmp_path / "x", {"Enero": JANUARY, "Febrero": [*FEBRUARY, ["Barda", "2025-02-22", "ND"]]}))
+    to, aside, run = tmp_path / "t.csv", tmp_path / "aside.csv", CliRunner().invoke
+
+    alone = json.loads(run(group, ["check", file, "--json"]).stdout)
+    run(group, ["convert", file, str(to), "--join-sheets", "--aside", str(aside)])
+
+    assert "--join-sheets" in next(one["text"] for one in alone["findings"] if one["code"] == "table-goes-on")
+    assert to.read_text().splitlines()[::5] == ["Hoja,Obra,Fecha,Monto", "Febrero,Barda,2025-02-22,"]
+    assert aside.read_text().splitlines()[1:] == ["Febrero!4,Monto,no-value,ND"]
+    assert run(group, ["check", file, "--join-sheets", "--part", "Enero"]).exit_code == 2
