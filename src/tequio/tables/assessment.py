@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Mapping, Sequence
+from contextlib import nullcontext
 from dataclasses import dataclass, replace
 
 from tequio.kit.tongue import gettext_noop as _
@@ -18,7 +19,7 @@ from tequio.tables.loading import Loaded
 from tequio.tables.masking import mask_findings
 from tequio.tables.mexico.lists import LISTS
 from tequio.tables.personal import findings as personal
-from tequio.tables.personal.scan import scan
+from tequio.tables.personal.scan import begin_scan
 from tequio.tables.personal.suspicion import Suspicion
 from tequio.tables.profiling import Column, Profile, sample_values
 from tequio.tables.rules import checking
@@ -34,6 +35,7 @@ from tequio.tables.rules.schema import Schema
 _LEAST_NUMBERS = 20
 _MOST_FAR = 0.01  # of a column
 _SHORT = 40  # characters
+_MOST_CELLS = 1_500_000  # beyond them each question keeps all threads busy, and two at once only take more memory
 _DOT = "•"
 _DECLARED = Habits(".", Order.DAY_FIRST)  # how the transparency formats write numbers and days
 
@@ -70,6 +72,20 @@ def assess(
     many rows the last version has.
     """
     on = Local(table.connection, threads=count_threads(table.connection))
+    with on.keep_second_thread() if table.rows * len(table.columns) <= _MOST_CELLS else nullcontext():
+        return _assess_on(on, table, schema, catalogues, before, is_personal=is_personal)
+
+
+def _assess_on(
+    on: Local,
+    table: Loaded,
+    schema: Schema | None,
+    catalogues: Mapping[str, Catalogue] | None,
+    before: Drift | None,
+    *,
+    is_personal: bool,
+) -> Assessment:
+    few = on.begin(lambda: on.few(table.columns))
     known = {**dict.fromkeys(table.texts, TEXT), **(schema.readings if schema else {})}
     habits = None if table.about is None else _DECLARED
     guessing = Guessing(on, [one for one in table.columns if one not in known], table.rows, habits)
@@ -78,25 +94,32 @@ def assess(
     if before:
         given = [*(one for one in given if not isinstance(one.test, Drift)), Rule("drift", before, Severity.WARNING)]
     lists = {**LISTS, **(catalogues or {})}
+    guessed = {**guessing.readings, **known}
+    texts = [one for one in table.columns if guessed[one].kind is Kind.STRING]
+    search = on.begin(lambda: begin_scan(on.cursor, texts, few(), table.number)) if is_personal else None
     while True:
         readings, rules = {**guessing.readings, **known}, [*given, *guessing.rules]
         profile = Profile(table.columns, readings, *sample_values(on, readings, table.columns))
+        few()
         checked = checking.check(
             on, rules, readings, catalogues=lists, measures=profile, number=table.number, spread=on.spread
         )
         if not guessing.revise(checked):
             break
-    suspicions = _suspect(table, readings, checked) if is_personal else []
-    hidden = {one.column for one in suspicions if one.needs_decision}
+    suspected = on.begin(lambda: search()(_list_values(readings, checked)) if search else [])
     profiled = profile.profile_columns(on, checked)
+    doubts = find_doubts(table, guessing, on.language(readings, checked.odd), profiled)
+    repeated = _count_repeated(on, profiled, rules)
+    suspicions = suspected()
+    hidden = {one.column for one in suspicions if one.needs_decision}
     columns = [_mask_profile(one) if one.name in hidden else one for one in profiled]
     findings = [
         *table.findings,
         *(schema.match_columns(table.columns) if schema else ()),
         *(one for result in checked.results if (one := finding_of(result)) is not None),
-        *find_doubts(table, guessing, on.language(readings, checked.odd), profiled),
+        *doubts,
         *(one for column in columns for one in _column_findings(column)),
-        *_count_repeated(on, profiled, rules),
+        *repeated,
         *personal.findings(suspicions),
     ]
     findings = mask_findings(table, findings, suspicions) if is_personal else findings
@@ -106,12 +129,11 @@ def assess(
     return Assessment(columns, checked.rows, checked.results, findings, suspicions, checked.odd)
 
 
-def _suspect(table: Loaded, readings: Mapping[str, Reading], checked: checking.Checked) -> list[Suspicion]:
-    """Look for personal data, with what the check has learned: days and short numbers hide nothing."""
+def _list_values(readings: Mapping[str, Reading], checked: checking.Checked) -> set[str]:
+    """Return the columns that the check has shown to hold only days or short numbers, which hide nobody."""
     read = {one.rule.columns[0] for one in checked.results if isinstance(one.rule.test, Readable) and not one.count}
     longest = {Kind.DATE: 40, Kind.DATETIME: 40, Kind.INTEGER: 12, Kind.NUMBER: 12}
-    values = {one for one in read if (checked.measured[one]["longest"] or 0) <= longest.get(readings[one].kind, 0)}
-    return scan(table.connection, number=table.number, few=checked.few, values=values)
+    return {one for one in read if (checked.measured[one]["longest"] or 0) <= longest.get(readings[one].kind, 0)}
 
 
 def _excuse_empty(finding: Finding) -> Finding:

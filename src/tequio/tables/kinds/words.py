@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 import unicodedata
+from itertools import filterfalse
 
 # "S/D" is "sin dato", "N/D" "no disponible": how offices write that they do not know.
 MISSING = frozenset(
@@ -126,7 +127,7 @@ def fold_text(text: str) -> str:
     if text.isascii():
         return text.strip().lower()
     parts = unicodedata.normalize("NFD", text.strip().lower())
-    return "".join(one for one in parts if not unicodedata.combining(one))
+    return "".join(filterfalse(unicodedata.combining, parts))
 
 
 def is_missing(text: str) -> bool:

@@ -81,15 +81,14 @@ def likelihood(text: str) -> float:
 
     An order cannot be relied on: half of the registers write the surnames first.
     """
-    parts = [word for word in _fold_name(_ANNOUNCED.sub("", text, count=1)).split() if word not in PARTICLES]
+    folded = _fold_name(_ANNOUNCED.sub("", text, count=1))
+    parts = [word for word in folded.split() if word not in PARTICLES]
     if not 1 <= len(parts) <= 7 or _HAS_DIGIT.search(text) or not NOT_PEOPLE.isdisjoint(parts):
         return 0.0
-    if _is_honoured(text):
+    if folded in _PLACES:
         return 0.0
-    given = sum(word in GIVEN for word in parts)
-    family = sum(word in SURNAMES for word in parts)
-    both = sum(word in GIVEN and word in SURNAMES for word in parts)
-    if len(parts) > 1 and given and family and given + family > both:
+    given, family = sum(map(GIVEN.__contains__, parts)), sum(map(SURNAMES.__contains__, parts))
+    if len(parts) > 1 and given and family:
         return 0.95 if len(parts) > 2 else ENOUGH
     if given > 1 or family > 1:
         return 0.6
@@ -134,10 +133,6 @@ def _is_office(before: Sequence[str], behind: Sequence[str]) -> bool:
     """Tell whether a name is the holder's: by what stands nearest before it, or else by the first thing behind it."""
     kinds = [word for word in before if word in _KINDS] or [word for word in behind if word in _KINDS][:1]
     return bool(kinds) and (kinds[0] in HOLDERS or kinds[-1] in OFFICES)
-
-
-def _is_honoured(text: str) -> bool:
-    return _fold_name(_ANNOUNCED.sub("", text, count=1)) in _PLACES
 
 
 def _fold_name(text: str) -> str:

@@ -12,6 +12,8 @@ SHAPE = (
     r"[A-Za-z0-9][A-Za-z0-9._%+'-]{0,63}@[A-Za-z0-9](?:[A-Za-z0-9-]{0,62})(?:\.[A-Za-z0-9](?:[A-Za-z0-9-]{0,62})){0,5}"
     r"\.[A-Za-z]{2,24}\b"
 )
+# Unless two points meet in it, what stands before the @ decides nothing.
+ALIKE = (r"^[^.@]+(?:\.[^.@]+)*@", "a@")
 _WHOLE = re.compile(SHAPE)
 # All under gob.mx and its like is a public body's; so are the autonomous bodies that have a domain of their own.
 _OFFICIAL = re.compile(

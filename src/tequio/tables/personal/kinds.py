@@ -50,7 +50,7 @@ class Kind:
     What only its check digit or a common word speaks for is believed where at least `steady` of all that has the shape
     passes. `announces` says whether a column of its name without a cell of its shape is worth a note. `hint` is a small
     expression that matches wherever `unnamed` does, and in little else. `least` right check digits are needed where
-    nothing else speaks for a key.
+    nothing else speaks for a key. `alike` is a part of a candidate that says nothing, and what may stand in its place.
     """
 
     code: str
@@ -63,6 +63,7 @@ class Kind:
     announces: bool = False
     hint: str = ""
     least: int = 1
+    alike: tuple[str, str] | None = None
 
     def place(self, words: str) -> Place:
         """Read a column's name, given as plain words."""
@@ -224,7 +225,9 @@ CLABE = Kind(
     "clabe", re.compile(clabe.HEADER), _ACCOUNT, _ACCOUNT, _clabe, steady=0.5, announces=True, hint=clabe.SHAPE
 )
 INE = Kind("ine", re.compile(ine.HEADER), ine.SHAPE, ine.SHAPE, _ine, announces=True, hint=_KEY)
-EMAIL = Kind("email", re.compile(email.HEADER), email.SHAPE, email.SHAPE, _email, announces=True, hint="@")
+EMAIL = Kind(
+    "email", re.compile(email.HEADER), email.SHAPE, email.SHAPE, _email, announces=True, hint="@", alike=email.ALIKE
+)
 TELEPHONE = Kind(
     "telephone",
     re.compile(telephone.HEADER),

@@ -9,8 +9,9 @@ from __future__ import annotations
 
 import heapq
 import re
-from collections.abc import Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
+from functools import partial
 from typing import Any
 
 import duckdb
@@ -23,14 +24,13 @@ from tequio.tables.personal.coarsening import try_coarsenings
 from tequio.tables.personal.kinds import KINDS
 from tequio.tables.personal.rows import Number, below_header, source_with_places
 from tequio.tables.personal.setting import Noun, is_called_after, read_noun, read_setting
-from tequio.tables.personal.sifting import Candidates, Few, Sought, find_candidates, select_few, select_rows
+from tequio.tables.personal.sifting import MOST_ROWS, Candidates, Few, Sought, find_candidates, select_few, select_rows
 from tequio.tables.personal.suspicion import COMBINATION, Confidence, Suspicion, Verdict
 from tequio.tables.personal.tally import Tally, judge_candidates
 from tequio.tables.personal.traits import Cells, Trait, list_row_keys
 from tequio.tables.reading.cells import strip_parent
 
 MOST_CANDIDATES = 200_000  # different texts of one kind in one column
-MOST_ROWS = 5  # numbers of rows that are told as examples
 _STRAY = 0.1  # of a column: fewer people do not make it a list of them
 _STRETCHES, _STRETCH, _CELLS, _LETTERS = 20, 20, 20_000, 40  # what is read to tell the traits of columns
 
@@ -61,11 +61,16 @@ def scan(
     looking.is_wary = is_wary
     if sample is not None:
         looking.thin(sample)
-    suspicions = looking.suspect_columns(few if few and sample is None else {}, values)
-    suspicions = looking.weigh_rows(suspicions)
-    suspicions += looking.suspect_homes(suspicions)
-    order = {column: place for place, column in enumerate(looking.columns)}
-    return sorted(suspicions, key=lambda one: order[one.column])
+    return looking.suspect_all(few if few and sample is None else {}, values)
+
+
+def begin_scan(
+    connection: duckdb.DuckDBPyConnection, texts: Sequence[str], few: Mapping[str, Few], number: Number
+) -> Callable[[Collection[str]], list[Suspicion]]:
+    """Sift the columns of `data` that are known to be text; return what ends the `scan` once `values` are known."""
+    looking = _Look(connection, "data", None, MOST_CANDIDATES, number)
+    looking.sift_texts(texts, few)
+    return partial(looking.suspect_all, few)
 
 
 class _Look:
@@ -81,6 +86,7 @@ class _Look:
         self.columns = list(self.types)
         self.plains = {str(row[0]): words(strip_parent(str(row[0]))) for row in described}
         self.setting = read_setting({*self.plains.values(), *map(words, self.plains)})
+        self.sifted: dict[str, list[Candidates]] = {}  # by the SQL of their cells
 
     def thin(self, sample: int) -> None:
         """Look at every n-th row only."""
@@ -88,6 +94,18 @@ class _Look:
         if rows > sample:
             step = -(-rows // max(1, sample))
             self.source = f"(SELECT *, {self.place} FROM {self.source} WHERE {self.place} % {step} = 0)"
+
+    def sift_texts(self, texts: Sequence[str], few: Mapping[str, Few]) -> None:
+        """Find beforehand the candidates that `suspect_columns` will ask of some columns."""
+        columns = [self._make_column(name, has_words=True) for name in texts]
+        self._sift(columns, [self._select_first(one, few) for one in columns])
+
+    def suspect_all(self, few: Mapping[str, Few], values: Collection[str]) -> list[Suspicion]:
+        """Return what is suspected in the columns and in the rows, in the table's order."""
+        suspicions = self.weigh_rows(self.suspect_columns(few, values))
+        suspicions += self.suspect_homes(suspicions)
+        order = {column: place for place, column in enumerate(self.columns)}
+        return sorted(suspicions, key=lambda one: order[one.column])
 
     def suspect_columns(self, few: Mapping[str, Few], values: Collection[str]) -> list[Suspicion]:
         """Return what is suspected in each column, and a note where its name announces what is not in it.
@@ -112,8 +130,23 @@ class _Look:
         filled = dict(zip(names, counts, strict=True))
         return [replace(one, filled=filled[one.column]) for one in found]
 
+    def _select_first(self, column: Sought, few: Mapping[str, Few]) -> str:
+        if column.name in few and not column.is_named:
+            return select_few(column, few[column.name])
+        return select_rows(column, self.source, self.place, few.get(column.name))
+
+    def _sift(self, columns: Sequence[Sought], selects: Sequence[str]) -> None:
+        """Find the candidates among the cells that were not sifted yet."""
+        asked = {one.name: select for one, select in zip(columns, selects, strict=True) if select not in self.sifted}
+        self.sifted |= {select: [] for select in asked.values()}
+        new = [one for one in columns if one.name in asked]
+        for one, some in find_candidates(self.connection, new, list(asked.values()), self.most, self._is_believed):
+            self.sifted[asked[one.name]].append(some)
+
     def _judge(self, columns: Sequence[Sought], selects: Sequence[str]) -> list[Suspicion]:
-        found = list(find_candidates(self.connection, columns, selects, self.most, self._is_believed))
+        self._sift(columns, selects)
+        found = [(one, some) for one, select in zip(columns, selects, strict=True) for some in self.sifted[select]]
+        found.sort(key=lambda one: (KINDS.index(one[1].kind), not one[0].places[one[1].kind.code].named))
         return [one for column, tally in self._tally(found) for one in self._suspicions(column, tally)]
 
     def _tally(self, found: Sequence[tuple[Sought, Candidates]]) -> list[tuple[str, Tally]]:
@@ -217,14 +250,11 @@ class _Look:
     def _suspect_column(self, name: str, shape: str, kind: str) -> list[Suspicion]:
         text = self._text_sql(name)
         holds = f"regexp_matches({text}, {engine.quote_text(shape)})"
-        filled, cells = self._read_counts(f"count(*) FILTER (WHERE {text} <> '')", f"count(*) FILTER (WHERE {holds})")
+        held = f"CASE WHEN {holds} THEN {self.place} END"
+        filled, cells, places = self._read_row(f"count(nullif({text}, '')), count({held}), min({held}, {MOST_ROWS})")
         if not cells:
             return []
-        found = self.connection.execute(
-            f"SELECT {self.place} FROM {self.source} WHERE {holds} ORDER BY 1 LIMIT {MOST_ROWS}"
-        )
-        rows = tuple(self.number(row) for (row,) in found.fetchall())
-        return [Suspicion(kind, name, cells, filled, Confidence.POSSIBLE, rows=rows)]
+        return [Suspicion(kind, name, cells, filled, Confidence.POSSIBLE, rows=tuple(map(self.number, places)))]
 
     def _make_column(self, name: str, *, has_words: bool) -> Sought:
         plain = self.plains[name]

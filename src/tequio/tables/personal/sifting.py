@@ -11,6 +11,8 @@ from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
 from dataclasses import dataclass
 from functools import partial
+from itertools import groupby
+from operator import itemgetter
 from typing import NamedTuple, Protocol
 
 import duckdb
@@ -18,13 +20,13 @@ import duckdb
 from tequio.tables.engine import quote_name, quote_text
 from tequio.tables.personal.kinds import KINDS, NAME, Kind, Place
 
+MOST_ROWS = 5  # numbers of rows that are told as examples
 TRIAL = 2_000  # cells that show whether a column is one of serial numbers, or of things
 _MANY = 5 * TRIAL
 _SIFTED = quote_name("sifted  cells")
 _AT_ONCE = 50  # columns in one statement
 _SHORTEST = 6  # bytes, of the shortest e-mail address
 _HINTS = list(dict.fromkeys(kind.hint for kind in KINDS if kind.unnamed))
-_ANY = quote_text("|".join(f"(?:{hint})" for hint in _HINTS))
 
 
 class Few(Protocol):
@@ -53,14 +55,24 @@ class Sought:
         """Whether its name announces some kind, of which there is then no hint."""
         return any(self.places[kind.code].named for kind in self.kinds)
 
+    @property
+    def hints(self) -> tuple[str, ...]:
+        """The hints of the kinds that it may hold unannounced."""
+        unnamed = (kind for kind in self.kinds if kind.unnamed and not self.places[kind.code].named)
+        return tuple(dict.fromkeys(kind.hint for kind in unnamed))
+
 
 class Candidate(NamedTuple):
-    """What has a kind's shape in some cells, how many they are, the first of them, and whether they hold only that."""
+    """What has a kind's shape in some cells, how many they are, the first of them, and whether they hold only that.
+
+    Where it stands for several that are alike, `later` are the first places of the next ones.
+    """
 
     texts: list[str]
     cells: int
     place: int
     is_bare: bool
+    later: Sequence[int] = ()
 
 
 class Candidates(NamedTuple):
@@ -93,8 +105,12 @@ def _worth_sql(column: Sought) -> str:
         f"CASE WHEN strlen({text}) < {_SHORTEST} THEN false "
         f"WHEN strlen({text}) < 12 AND {text} >= '$' AND {text} < '%' THEN contains({text}, '@') "
         f"WHEN strlen({text}) < 18 AND {text} >= '-' AND {text} < ':' AND TRY_CAST({text} AS DOUBLE) IS NOT NULL "
-        f"THEN false ELSE regexp_matches({text}, {_ANY}) END"
+        f"THEN false ELSE {_hinted_sql(text, _HINTS)} END"
     )
+
+
+def _hinted_sql(text: str, hints: Sequence[str]) -> str:
+    return f"regexp_matches({text}, {quote_text('|'.join(f'(?:{hint})' for hint in hints))})"
 
 
 def find_candidates(
@@ -118,7 +134,7 @@ def _sift_columns(
     is_believed: Callable[[Sought, Candidates], bool],
 ) -> Iterator[tuple[Sought, Candidates]]:
     with _gather(connection, selects) as gathered:
-        hinted = _find_hints(connection) if gathered else {}
+        hinted = _find_hints(connection, columns) if gathered else {}
         for kind in KINDS if gathered else ():
             sought = [(at, one) for at, one in enumerate(columns) if kind in one.kinds]
             named = [f"at_ = {at}" for at, one in sought if one.places[kind.code].named]
@@ -128,7 +144,8 @@ def _sift_columns(
                 if kind.unnamed and (at, kind.hint) in hinted and not one.places[kind.code].named
             ]
             for shape, among in ((kind.named, named), (kind.unnamed, unnamed)):
-                found = _extract(connection, kind, shape, " OR ".join(among), most) if among else {}
+                bound = most if gathered > most else None
+                found = _extract(connection, kind, shape, " OR ".join(among), bound) if among else {}
                 yield from ((columns[at], one) for at, one in found.items())
 
 
@@ -146,16 +163,20 @@ def _thin_sql(
     if kind is not NAME:
         bare += " AND (text < ':' OR NOT contains(text, ' '))"
     trial = f"{every} AND hash(rowid) % {cells // TRIAL} = 0 AND {bare}"
-    tried = _extract(connection, kind, kind.unnamed, trial, cells).get(at)
+    tried = _extract(connection, kind, kind.unnamed, trial).get(at)
     if tried is None or len(tried.taken) < TRIAL // 10 or is_believed(tried):
         return every
     return f"({every} AND NOT ({bare}))"
 
 
-def _find_hints(connection: duckdb.DuckDBPyConnection) -> dict[tuple[int, str], int]:
-    """Return how many cells of which column hold which hint, if any do."""
+def _find_hints(connection: duckdb.DuckDBPyConnection, columns: Sequence[Sought]) -> dict[tuple[int, str], int]:
+    """Return how many cells of which column hold which hint, if any do, apart from what the column's name announces."""
+    alike: dict[tuple[str, ...], list[str]] = {}
+    for at, one in enumerate(columns):
+        alike.setdefault(one.hints, []).append(str(at))
+    whens = " ".join(f"WHEN at_ IN ({', '.join(ats)}) THEN {_hinted_sql('text', some)}" for some, ats in alike.items())
     seen = ", ".join(f"count_if(regexp_matches(text, {quote_text(hint)}))" for hint in _HINTS)
-    found = connection.execute(f"SELECT at_, {seen} FROM {_SIFTED} WHERE regexp_matches(text, {_ANY}) GROUP BY 1")
+    found = connection.execute(f"SELECT at_, {seen} FROM {_SIFTED} WHERE CASE {whens} END GROUP BY 1")
     return {(at, hint): n for at, *counts in found.fetchall() for hint, n in zip(_HINTS, counts, strict=True) if n}
 
 
@@ -174,20 +195,34 @@ def _gather(connection: duckdb.DuckDBPyConnection, selects: Sequence[str]) -> It
 
 
 def _extract(
-    connection: duckdb.DuckDBPyConnection, kind: Kind, shape: str, where: str, most: int
+    connection: duckdb.DuckDBPyConnection, kind: Kind, shape: str, where: str, most: int | None = None
 ) -> dict[int, Candidates]:
-    """Take out every different set of candidates that a cell holds, in all columns where a kind has this shape."""
-    rows = connection.execute(
-        "SELECT at_, sum(cells) OVER (PARTITION BY at_), found, cells, place, bare FROM ("
-        "SELECT at_, found, sum(times) AS cells, min(place) AS place, bool_and(found[1] = text) AS bare FROM ("
+    """Take out every different set of candidates that a cell holds, in all columns where a kind has this shape.
+
+    Of each column come the first `most`, and those as one that differ in nothing that their verdict depends on.
+    """
+    asked = (
+        "SELECT at_, found, sum(times)::BIGINT AS cells, min(place) AS place, bool_and(found[1] = text) AS bare FROM ("
         f"SELECT *, regexp_extract_all(text, {quote_text(shape)}) AS found "
-        f"FROM {_SIFTED} WHERE {where}) WHERE len(found) > 0 GROUP BY at_, found) "
-        f"QUALIFY row_number() OVER (PARTITION BY at_ ORDER BY bare, place, found[1]) <= {max(1, int(most))} "
-        "ORDER BY at_, bare, place, found[1]"
-    ).fetchall()
-    taken: dict[int, list[Candidate]] = {}
-    left: dict[int, int] = {}
-    for at, all_, found, cells, place, is_bare in rows:
-        taken.setdefault(at, []).append(Candidate(found, cells, place, is_bare))
-        left[at] = left.get(at, all_) - cells
-    return {at: Candidates(kind, taken[at], left[at]) for at in taken}
+        f"FROM {_SIFTED} WHERE {where}) WHERE len(found) > 0 GROUP BY at_, found"
+    )
+    order, all_ = "bare, place, found[1]", "0"
+    if most is not None:
+        asked = (
+            f"SELECT *, sum(cells) OVER (PARTITION BY at_)::BIGINT AS all_ FROM ({asked}) "
+            f"QUALIFY row_number() OVER (PARTITION BY at_ ORDER BY {order}) <= {max(1, int(most))}"
+        )
+        all_ = "all_"
+    if kind.alike:
+        plain = f"list_transform(found, lambda one: regexp_replace(one, {', '.join(map(quote_text, kind.alike))}))"
+        asked = (
+            f"SELECT at_, any_value({all_}), {plain}, sum(cells)::BIGINT, min(place), bare, "
+            f"min(place, {MOST_ROWS})[2:] FROM ({asked}) GROUP BY 1, 3, 6 ORDER BY 1, 6, 5, 3"
+        )
+    else:
+        asked = f"SELECT at_, {all_}, found, cells, place, bare FROM ({asked}) ORDER BY at_, {order}"
+    found = {}
+    for (at, cells), rows in groupby(connection.execute(asked).fetchall(), key=itemgetter(0, 1)):
+        taken = [Candidate(*row[2:]) for row in rows]
+        found[at] = Candidates(kind, taken, cells and cells - sum(one.cells for one in taken))
+    return found

@@ -51,5 +51,5 @@ def judge_candidates(found: Candidates, place: Place) -> Tally:
     for one in found.taken:
         verdict = max([found.kind.judge(text, place) for text in set(one.texts)])
         tally.cells[verdict] += one.cells
-        tally.places.setdefault(verdict, []).append(one.place)
+        tally.places.setdefault(verdict, []).extend((one.place, *one.later))
     return tally

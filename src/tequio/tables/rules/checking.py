@@ -22,6 +22,7 @@ from tequio.tables.rules.rule import Compared, Drift, Listed, Readable, Required
 from tequio.tables.rules.scan import ROW, Scan, in_batches, read
 
 MOST_ODD = 10_000  # distinct cells of a column that Python is shown
+_MOST_NAMED = 10  # cells whose rows are sought by their text
 _LONGEST = 200  # characters of a cell in an example
 Spread = Callable[[Callable[[Any], Any], Iterable[Any]], Iterable[Any]]  # as `map`
 
@@ -138,10 +139,18 @@ class _Counting:
             return Result(rule, count, _find_examples(self.on, rule.columns, language.breaks(test), number, scan))
         where = self.language.breaks(test)
         home = self._home(place)
-        if home and not isinstance(test, Required):  # which no cell at all breaks, too
+        if isinstance(test, Readable) and (cells := self._list_unreadable(test.column)):
+            where = " OR ".join(f"{self.language.name(test.column)} = {self.language.literal(one)}" for one in cells)
+        elif home and not isinstance(test, Required):  # which no cell at all breaks, too
             cell = self.language.name(home)
             where = f"{cell} IN (SELECT {cell} FROM {self.few[home].source} WHERE {where})"
         return Result(rule, count, _find_examples(self.on, rule.columns, where, number))
+
+    def _list_unreadable(self, column: str) -> list[str]:
+        """Return the different cells of a column that not even Python reads; none unless all can be named."""
+        unread, odd = self.unread.get(column, []), self.odd.get(column, {})
+        cells = [one for one in unread if one not in odd]
+        return cells if len(unread) < MOST_ODD and len(cells) <= _MOST_NAMED and "".join(cells).isprintable() else []
 
     def _home(self, place: int) -> str:
         """Return the column of few different cells that a test looks at alone, if it does."""

@@ -2,9 +2,12 @@
 
 from __future__ import annotations
 
+import json
+from collections.abc import Mapping
+
 from tequio.tables import engine
 from tequio.tables.kinds.reading import Kind, Order, Reading
-from tequio.tables.kinds.values import PIVOT
+from tequio.tables.kinds.values import PIVOT, Value
 from tequio.tables.kinds.words import MONTHS
 from tequio.tables.rules import shapes
 from tequio.tables.rules.language import Language
@@ -32,6 +35,13 @@ class DuckDB(Language):
         # DuckDB changes the order of what AND joins.
         spaced = f"{cell} < '!' OR ({cell} >= '\u00a0' AND {cell} < '¡')"
         return f"CASE WHEN {cell} IS NULL THEN true WHEN {spaced} THEN trim({cell}, {_SPACES}) = '' ELSE false END"
+
+    def look_up(self, column: str, values: Mapping[str, Value]) -> str:
+        """Say days in two lists of one text each: a CASE of hundreds takes longer to plan than to run."""
+        if self.readings[column].kind is not Kind.DATE:
+            return super().look_up(column, values)
+        cells, days = (self.literal(json.dumps(list(map(str, some)))) for some in (values, values.values()))
+        return f"({days}::JSON::DATE[])[list_position({cells}::JSON::VARCHAR[], {self.name(column)})]"
 
     def number(self, column: str, reading: Reading) -> str:
         """Return a cell as a double, NULL if it is none."""

@@ -139,10 +139,12 @@ class Language(ABC):
         if reading.missing and not reading.pattern:  # in rules, a number may stand for “no value”: -1, 9999
             said = f"CASE WHEN NOT {self.is_missing(column)} THEN {said} END"
         read = [(word, value) for word, value in self.odd.get(column, {}).items() if value is not None]
-        if not read:
-            return said
-        whens = " ".join(f"WHEN {self.literal(word)} THEN {self._value_sql(value)}" for word, value in read)
-        return f"coalesce({said}, CASE {self.name(column)} {whens} END)"
+        return f"coalesce({said}, {self.look_up(column, dict(read))})" if read else said
+
+    def look_up(self, column: str, values: Mapping[str, Value]) -> str:
+        """Return the value of a cell that is one of some texts, NULL of any other."""
+        whens = " ".join(f"WHEN {self.literal(word)} THEN {self._value_sql(value)}" for word, value in values.items())
+        return f"CASE {self.name(column)} {whens} END"
 
     def minutes_east(self, cell: str) -> str:
         """Return the offset at the end of a moment, in minutes; 0 if it ends otherwise."""

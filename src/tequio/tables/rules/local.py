@@ -2,9 +2,10 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
-from functools import cached_property
+from contextlib import contextmanager
+from functools import cache, cached_property
 from threading import local
 from typing import Any
 
@@ -32,6 +33,13 @@ class Local:
         self.connection, self.table, self._threads = connection, table, threads
         self._create = "CREATE OR REPLACE TABLE" if threads > 1 else "CREATE OR REPLACE TEMP TABLE"
         self._mine = local()
+        self._few: dict[tuple[str, ...], Mapping[str, Scan]] = {}
+        self._second: ThreadPoolExecutor | None = None
+
+    @property
+    def cursor(self) -> duckdb.DuckDBPyConnection:
+        """The connection of the thread that asks."""
+        return getattr(self._mine, "cursor", self.connection)
 
     def language(self, readings: Mapping[str, Reading], odd: Odd | None = None) -> Language:
         """Return how it says the rules."""
@@ -39,7 +47,7 @@ class Local:
 
     def rows(self, sql: str) -> list[tuple[Any, ...]]:
         """Return what a question gives."""
-        return getattr(self._mine, "cursor", self.connection).execute(sql).fetchall()
+        return self.cursor.execute(sql).fetchall()
 
     def spread[Item, Done](self, work: Callable[[Item], Done], items: Iterable[Item]) -> list[Done]:
         """Do some work for each item on all threads: a small question is mostly planning, which uses only one."""
@@ -53,8 +61,34 @@ class Local:
         with ThreadPoolExecutor(self._threads) as pool:
             return list(pool.map(work_apart, items))
 
+    @contextmanager
+    def keep_second_thread(self) -> Iterator[None]:
+        """Let what is begun in the block go on beside it, one thing after the other, if there are threads for it."""
+        if self._threads == 1:
+            yield
+            return
+        _ = self.sample  # both read it
+        with (
+            self.connection.cursor() as cursor,
+            ThreadPoolExecutor(1, initializer=setattr, initargs=(self._mine, "cursor", cursor)) as self._second,
+        ):
+            try:
+                yield
+            finally:
+                self._second.shutdown(cancel_futures=True)
+                self._second = None
+
+    def begin[Done](self, work: Callable[[], Done]) -> Callable[[], Done]:
+        """Return what waits for the end of some work. Without a second thread, it is done only then."""
+        return self._second.submit(work).result if self._second else cache(work)
+
     def few(self, columns: Sequence[str]) -> Mapping[str, Scan]:
         """Return the different cells of those columns that have few of them."""
+        if tuple(columns) not in self._few:
+            self._few[tuple(columns)] = self._find_few(columns)
+        return self._few[tuple(columns)]
+
+    def _find_few(self, columns: Sequence[str]) -> Mapping[str, Scan]:
         if not columns:
             return {}
         asked = ", ".join(f"approx_count_distinct({quote_name(one)})" for one in columns)
@@ -92,7 +126,7 @@ class Local:
 
     def _gather_few(self, column: str) -> Scan:
         table, cell = self._table_name("few", column), quote_name(column)
-        self.connection.execute(
+        self.cursor.execute(
             f"{self._create} {table} AS SELECT {cell}, count(*) AS {quote_name(TIMES)} FROM {self.table} GROUP BY 1"
         )
         return Scan(table, quote_name(TIMES))

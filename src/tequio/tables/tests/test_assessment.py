@@ -200,3 +200,22 @@ def test_the_page_begins_with_what_to_mend_and_keeps_a_date_on_one_line(tmp_path
 
     assert shown.index("What to look at") < shown.index("Quality") < shown.index("What each column holds")
     assert '<span class="value">2024-01-15</span>' in shown
+
+
+@pytest.mark.slow
+def test_the_same_is_found_with_a_second_thread_and_without(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    rows = [f"2024-03-{n % 28 + 1:02},{n}.50,ana{n}@b.test,Obra {n}" for n in range(60)]
+    rows[7], rows[9] = "15-ene-24,tel. 8183456789,,Obra", "l'\0,1.50,,luis@b.test"
+    data = "\n".join(["fecha,monto,correo,obra", *rows]).encode()
+
+    beside = assessed(data, tmp_path)
+    monkeypatch.setattr("tequio.tables.assessment._MOST_CELLS", 0)
+
+    assert assessed(data, tmp_path) == beside
+    assert [(one.column, one.kind, one.cells) for one in beside.suspicions] == [
+        ("monto", "telephone", 1),
+        ("correo", "email", 58),
+        ("obra", "email", 1),
+    ]
+    assert [[at.row for at in one.examples] for one in beside.results] == [[11], [9]]
+    assert beside.columns[0].least == "2024-01-15"

@@ -80,3 +80,19 @@ def test_thousands_of_unannounced_people_are_all_counted() -> None:
         [one] = scan(connection, "many")
 
     assert (one.kind, one.cells) == ("name", 64 * 192)
+
+
+@pytest.mark.parametrize(("most", "cells", "unchecked"), [(100, 17, 0), (10, 8, 10)])
+def test_addresses_of_one_domain_are_judged_together_and_keep_their_rows(most: int, cells: int, unchecked: int) -> None:
+    mails = [f"ana.{n}@b.test" for n in range(20)]
+    mails[1], mails[3], mails[4], mails[19] = "a..b@b.test", "ana@valle.gob.mx", "luis@c.test", "x..@b.test"
+    with table({"correo": [*mails]}) as connection:
+        personal, official = scan(connection, most=most)
+
+    assert (personal.cells, personal.unchecked, personal.rows) == (cells, unchecked, (1, 3, 5, 6, 7))
+    assert (official.cells, official.rows, official.official) == (1, (4,), True)
+
+
+def test_a_column_that_announces_one_kind_is_searched_for_the_others() -> None:
+    with table({"correo": ["ana@b.test", f"luis@b.test, {made_up.a_curp(1)}"]}) as connection:
+        assert {(one.kind, one.cells) for one in scan(connection)} == {("email", 2), ("curp", 1)}
