@@ -40,6 +40,15 @@ def test_the_check_of_a_csv_loads_no_other_reader_and_no_other_command(tmp_path:
     assert not loaded & _UNUSED
 
 
+def test_what_judges_a_table_is_not_imported_before_the_table_is_being_read() -> None:
+    load = "import sys, tequio.config.cli.data_checking; print(*sys.modules)"
+
+    loaded = set(subprocess.run([sys.executable, "-c", load], capture_output=True, text=True).stdout.split())
+
+    assert "tequio.tables.loading" in loaded
+    assert not loaded & {"tequio.tables.assessment", "tequio.tables.personal", "tequio.tables.rules.rule"}
+
+
 def test_a_site_starts_without_the_libraries_that_write_office_files_calendars_and_rdf(tmp_path: Path) -> None:
     load = "import sys, tequio.config.wsgi, tequio.config.urls; print(*sys.modules)"
     given = {**os.environ, "TEQUIO_HOME": str(tmp_path), "TEQUIO_SECRET_KEY": "x" * 50}

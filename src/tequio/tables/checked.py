@@ -14,8 +14,10 @@ packages is imported only for one.
 from __future__ import annotations
 
 from collections.abc import Iterable, Iterator, Mapping, Sequence
+from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
+from importlib import import_module
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
@@ -24,16 +26,16 @@ import duckdb
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import engine, loading
-from tequio.tables.assessment import Assessment, assess
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import SPARING, Limits, Unreadable
 from tequio.tables.reading.opening import Source, open_table
-from tequio.tables.rules.engine import Catalogue
-from tequio.tables.rules.rule import Drift
-from tequio.tables.rules.schema import BadRules, Schema
 
 if TYPE_CHECKING:
+    from tequio.tables.assessment import Assessment
     from tequio.tables.packages.descriptor import Package
+    from tequio.tables.rules.engine import Catalogue
+    from tequio.tables.rules.rule import Drift
+    from tequio.tables.rules.schema import Schema
 
 DESCRIPTOR = "datapackage.json"
 
@@ -163,13 +165,24 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
             schema, lists = read_rules(package, name, scratch)
             terms = replace(terms, schema=schema, catalogues={**lists, **(terms.catalogues or {})})
         source = _open_part(path, part, package, scratch, terms.limits)
-        with loading.load_table(source, scratch=scratch, limits=terms.limits) as table:
+        with _import_beside(), loading.load_table(source, scratch=scratch, limits=terms.limits) as table:
             found = _assess_table(table, terms)
             about = {key: said for key, said in (table.about or {}).items() if key in ("title", "description")}
             yield Held(table, found, terms.schema, scratch, name, package.tell_about(name) if package else about)
 
 
+@contextmanager
+def _import_beside() -> Iterator[None]:
+    """Import what judges a table while DuckDB reads it, which needs no Python."""
+    with ThreadPoolExecutor(1) as beside:
+        beside.submit(import_module, "tequio.tables.assessment")
+        yield
+
+
 def _assess_table(table: loading.Loaded, terms: Terms) -> Assessment:
+    from tequio.tables.assessment import assess
+    from tequio.tables.rules.schema import BadRules
+
     lists = {**_read_own_lists(table, terms.schema), **(terms.catalogues or {})}
     try:
         return assess(table, schema=terms.schema, catalogues=lists, is_personal=terms.is_personal, before=terms.before)

@@ -12,11 +12,14 @@ from __future__ import annotations
 
 from dataclasses import dataclass
 from enum import StrEnum
+from typing import TYPE_CHECKING
 
 from tequio.kit.tongue import ENGLISH, Says, Tongue, Value, sentence
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables.assessment import Assessment
 from tequio.tables.finding import Severity
+
+if TYPE_CHECKING:
+    from tequio.tables.assessment import Assessment
 
 
 class Family(StrEnum):

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from dataclasses import dataclass
 from pathlib import Path
 from tempfile import TemporaryDirectory
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 import typer
 
@@ -19,11 +19,12 @@ from tequio.tables import checked
 from tequio.tables.checked import Terms, Verdict
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import Unreadable
-from tequio.tables.masking import drop_text
 from tequio.tables.reports import losses, plain
-from tequio.tables.rules import schema
-from tequio.tables.rules.engine import Catalogue
-from tequio.tables.rules.rule import Drift
+
+if TYPE_CHECKING:
+    from tequio.tables.rules.engine import Catalogue
+    from tequio.tables.rules.rule import Drift
+    from tequio.tables.rules.schema import Schema
 
 
 @dataclass(frozen=True)
@@ -137,6 +138,8 @@ def run_personal(file: Path, part: str, *, as_json: bool) -> int:
 
 def tell_doubts(file: Path, findings: Iterable[Finding], *, shows_text: bool = True) -> bool:
     """Say on standard error what a table lacks of its file, and what was read in doubt; tell whether it lacks any."""
+    from tequio.tables.masking import drop_text
+
     doubts = losses.select_doubts(findings)
     if doubts:
         complain(f"{plain.escape_text(str(file))}:")
@@ -158,11 +161,19 @@ def read_terms(
     return Terms(
         schema=_read_schema(rules) if rules else None,
         catalogues=dict(map(_read_catalogue, lists or ())),
-        before=Drift(_ask_table(last, "SELECT count(*) FROM data")[0][0], drift) if last else None,
+        before=_read_drift(last, drift) if last else None,
     )
 
 
-def _read_schema(rules: Path) -> schema.Schema:
+def _read_drift(last: Path, share: float) -> Drift:
+    from tequio.tables.rules.rule import Drift
+
+    return Drift(_ask_table(last, "SELECT count(*) FROM data")[0][0], share)
+
+
+def _read_schema(rules: Path) -> Schema:
+    from tequio.tables.rules import schema
+
     try:
         document = json.loads(rules.read_text(encoding="utf-8-sig"))
     except (ValueError, OSError, RecursionError) as error:

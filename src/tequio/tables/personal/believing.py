@@ -59,9 +59,9 @@ def _choose_names(found: Candidates, noun: Noun, setting: Setting, *, is_named: 
     """Return the names of a column that may be people's, and whether it is the names of things that a table lists."""
     told = [one for one in found.taken if not one.is_bare]
     bare = found.taken[len(told) :]
-    odds = [names.likelihood(one.texts[0]) for one in bare[:: len(bare) // TRIAL + 1]]
-    if not odds or noun is Noun.PRIVATE:
+    if not bare or noun is Noun.PRIVATE:
         return found, False
+    odds = [names.likelihood(one.texts[0]) for one in bare[:: len(bare) // TRIAL + 1]]
     full, some, none = (_share(odds, names.ENOUGH), _share(odds, names.SOME), 1 - _share(odds, 0.01))
     is_repeated = _REPEATS * len(bare) <= sum(one.cells for one in bare)
     if noun is Noun.NAME and is_repeated and len(bare) >= _CLASSES and not full and some < 0.5:

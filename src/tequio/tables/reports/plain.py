@@ -3,15 +3,17 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from tequio.kit.tongue import ENGLISH, Tongue, sentence
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables.assessment import Assessment
 from tequio.tables.checked import Verdict
 from tequio.tables.finding import Example, Finding
-from tequio.tables.profiling import Column
 from tequio.tables.quality import scores
+
+if TYPE_CHECKING:
+    from tequio.tables.assessment import Assessment
+    from tequio.tables.profiling import Column
 
 _SAYS = _("%(rows)s rows, %(columns)s columns")
 _ROWS = _("rows")

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from functools import cache, cached_property
 from threading import local
@@ -35,6 +35,7 @@ class Local:
         self._mine = local()
         self._few: dict[tuple[str, ...], Mapping[str, Scan]] = {}
         self._second: ThreadPoolExecutor | None = None
+        self._begun: Future[Any] | None = None
 
     @property
     def cursor(self) -> duckdb.DuckDBPyConnection:
@@ -50,8 +51,8 @@ class Local:
         return self.cursor.execute(sql).fetchall()
 
     def spread[Item, Done](self, work: Callable[[Item], Done], items: Iterable[Item]) -> list[Done]:
-        """Do some work for each item on all threads: a small question is mostly planning, which uses only one."""
-        if self._threads == 1:
+        """Do some work for each item on all free threads: a small question is mostly planning, which uses only one."""
+        if self._threads - (self._begun is not None and not self._begun.done()) <= 1:
             return list(map(work, items))
 
         def work_apart(item: Item) -> Done:
@@ -80,7 +81,10 @@ class Local:
 
     def begin[Done](self, work: Callable[[], Done]) -> Callable[[], Done]:
         """Return what waits for the end of some work. Without a second thread, it is done only then."""
-        return self._second.submit(work).result if self._second else cache(work)
+        if self._second is None:
+            return cache(work)
+        self._begun = begun = self._second.submit(work)
+        return begun.result
 
     def few(self, columns: Sequence[str]) -> Mapping[str, Scan]:
         """Return the different cells of those columns that have few of them."""
