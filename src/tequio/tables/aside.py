@@ -1,4 +1,4 @@
-"""Finds the rows that go from the table `data` to the table `aside`, and says which they are; loading.py moves them.
+"""Finds the rows that go from the table `data` to the table `aside`, says which they are, and moves them.
 
 What they are is told by reading/body.py; here the rows are found for it, in one look at the first two columns.
 """
@@ -12,13 +12,14 @@ from dataclasses import dataclass
 import duckdb
 
 from tequio.kit.tongue import Says, ngettext
-from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.engine import list_numbers, quote_name, quote_text
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.reading import ending
 from tequio.tables.reading.body import END, Body
 from tequio.tables.reading.likeness import row_text
 from tequio.tables.reading.sheet import Row
+from tequio.tables.totals.choice import Totals, tell_totals
+from tequio.tables.totals.finder import find_totals
 
 _MOST_SUSPECTS = 10_000  # of each sort: more of them are what the table is like
 _MOST_CELLS = 400_000  # of them that are fetched
@@ -54,10 +55,6 @@ _SAYS: Mapping[str, Says] = {
     "lone-rows": ngettext(
         "1 row has one cell only, and may be the heading of a section. It stays in the data: look whether it is.",
         "%(n)s rows have one cell only, and may be headings of sections. They stay in the data: look whether they are.",
-    ),
-    "total-among-rows": _(
-        "One row is the total of the others. It stays in the data, as do any subtotals: whoever adds up a column "
-        "counts everything more than once."
     ),
 }
 _SECOND = ngettext(
@@ -159,6 +156,20 @@ class Held:
             count += sum(number >= body.second for number, _cells in self.long)
             findings.append(_finding("second-table", _SECOND, rows, count, row=body.second).as_loss())
         return findings
+
+    def find_totals(self, choice: Totals, known: Collection[int]) -> tuple[list[int], list[Finding]]:
+        """Return the rowids of the totals among the rows that are left, with the `known`, and what is said of them."""
+        if not (ids := find_totals(self.connection, self.columns, self.last, known)):
+            return [], []
+        rows = sorted(
+            self._rows_where(f"rowid IN (SELECT {list_numbers(ids[:MOST_EXAMPLES])})"), key=lambda row: row[0]
+        )
+        return ids, [tell_totals(choice, len(ids), [Example(number, row_text(cells)) for number, cells in rows])]
+
+    def move_aside(self, where: str) -> int:
+        """Move some rows from `data` to `aside`, and return how many they are."""
+        moving = f"INSERT INTO aside {self.select_numbered(where)}; DELETE FROM data WHERE {where}"
+        return int(self.connection.execute(moving).fetchall()[0][0])
 
     def where_aside(self, body: Body) -> str:
         """Return the condition that holds of the rows of `data` that are no data; "" if there are none."""

@@ -29,6 +29,7 @@ from tequio.tables import engine, loading
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import SPARING, Limits, Unreadable
 from tequio.tables.reading.opening import Source, open_table
+from tequio.tables.totals.choice import Totals
 
 if TYPE_CHECKING:
     from tequio.tables.assessment import Assessment
@@ -45,7 +46,7 @@ class Terms:
     """What a table is held to, and how far it is read.
 
     `catalogues` are the lists that the rules name, `before` the rows of the last version. Without `is_personal`, no
-    personal data is looked for, and none is masked.
+    personal data is looked for, and none is masked. `totals` says what becomes of those among the rows.
     """
 
     schema: Schema | None = None
@@ -53,6 +54,7 @@ class Terms:
     before: Drift | None = None
     is_personal: bool = True
     limits: Limits = SPARING
+    totals: Totals = Totals.MARKED
 
 
 USUAL = Terms()
@@ -165,7 +167,10 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
             schema, lists = read_rules(package, name, scratch)
             terms = replace(terms, schema=schema, catalogues={**lists, **(terms.catalogues or {})})
         source = _open_part(path, part, package, scratch, terms.limits)
-        with _import_beside(), loading.load_table(source, scratch=scratch, limits=terms.limits) as table:
+        with (
+            _import_beside(),
+            loading.load_table(source, scratch=scratch, limits=terms.limits, totals=terms.totals) as table,
+        ):
             found = _assess_table(table, terms)
             about = {key: said for key, said in (table.about or {}).items() if key in ("title", "description")}
             yield Held(table, found, terms.schema, scratch, name, package.tell_about(name) if package else about)

@@ -22,9 +22,9 @@ import duckdb
 from tequio.kit.tongue import ngettext
 from tequio.tables import engine
 from tequio.tables.aside import Held, blank_findings, long_findings, short_findings
-from tequio.tables.finding import Finding, note, warning
+from tequio.tables.finding import Finding, note
+from tequio.tables.headings import name_columns as name_columns
 from tequio.tables.holding import fill_table, hold_table
-from tequio.tables.kinds.unseen import look_of, spell_difference
 from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
@@ -32,6 +32,7 @@ from tequio.tables.reading.dialect import rows_of
 from tequio.tables.reading.origins import Origins
 from tequio.tables.reading.runs import Runs
 from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
+from tequio.tables.totals.choice import CODES, Totals
 from tequio.tables.widths import Fit
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
@@ -91,7 +92,12 @@ class _Read:
 
 @contextmanager
 def load_table(
-    source: Delimited | Sheet, *, scratch: Path, limits: Limits = DEFAULT, keeps_inner: bool = False
+    source: Delimited | Sheet,
+    *,
+    scratch: Path,
+    limits: Limits = DEFAULT,
+    keeps_inner: bool = False,
+    totals: Totals = Totals.MARKED,
 ) -> Iterator[Loaded]:
     """Hold a file as a table for as long as the block lasts: in memory, and in a scratch folder where it is larger.
 
@@ -117,17 +123,20 @@ def load_table(
             made.about, made.texts = source.declared.about, {made.columns[at] for at in source.declared.texts}
         apart = margins or made.origins
         _set_aside(connection, [*read.long, *(apart.aside if apart else ())])
-        told = _take_out(read, source.header, margins, keeps_inner=keeps_inner) if margins else []
+        last = made.rows + len(read.blank)
+        held = Held(connection, made.columns, made.first, made.gaps, made.number, read.long, last)
+        told = _take_out(read, held, source.header, margins, keeps_inner=keeps_inner) if margins else []
         if margins:
             told += _drop_unused(made, source.header)
-        # The reader of a sheet kept its headings, and said so.
-        has_sections = any(one.code == "section-row" for one in told)
+        told += _take_totals(made, held, totals) if made.rows > 2 and not keeps_inner else []
+        # The reader of a sheet kept its headings or totals, and said so.
+        twice = {CODES[Totals.MARKED]} | {one.code for one in told if one.code == "section-row"}
         made.findings += [
             *blank_findings(read.blank),
             *short_findings([number for number, cells in read.short.items() if cells < len(made.columns)]),
             *long_findings(read.long, len(source.header)),
             *told,
-            *(one for one in source.findings if not (has_sections and one.code == "section-row")),
+            *(one for one in source.findings if one.code not in twice),
             *name_columns(source.header[: len(made.columns)])[1],
         ]
         yield made
@@ -149,25 +158,27 @@ def _load_delimited(connection: duckdb.DuckDBPyConnection, source: Delimited, sc
     return read, source
 
 
-def _take_out(read: _Read, header: Sequence[str], margins: Margins, *, keeps_inner: bool) -> list[Finding]:
+def _take_out(read: _Read, held: Held, header: Sequence[str], margins: Margins, *, keeps_inner: bool) -> list[Finding]:
     """Set aside what is no data; of those rows it is no longer said that they are short or long."""
-    made = read.made
-    held = Held(
-        made.connection, made.columns, made.first, made.gaps, made.number, read.long, made.rows + len(read.blank)
-    )
     found = (
         body.judge_end(held, len(header), read.blank)
         if keeps_inner
         else body.judge(held, header, read.blank, set(margins.headings))
     )
     findings = held.list_findings(found)
-    made.totals = [held._rowid(number) for number, _cells in found.doubts.get("total-among-rows", ())]
     if where := held.where_aside(found):
-        made.connection.execute(f"INSERT INTO aside {held.select_numbered(where)}; DELETE FROM data WHERE {where}")
-        made.rows = _count_rows(made.connection)
+        read.made.rows -= held.move_aside(where)
     if findings:
         read.long = found.without(read.long)
         read.short = {at: cells for at, cells in read.short.items() if at < found.second and at not in found.numbers}
+    return findings
+
+
+def _take_totals(made: Loaded, held: Held, choice: Totals) -> list[Finding]:
+    ids, findings = held.find_totals(choice, made.totals)
+    if ids and choice is Totals.ASIDE:
+        made.rows -= held.move_aside(f"rowid IN (SELECT {engine.list_numbers(ids)})")
+    made.totals = () if choice else ids
     return findings
 
 
@@ -185,39 +196,6 @@ def _drop_unused(made: Loaded, header: Sequence[str]) -> list[Finding]:
     )
     count = len(header) - len(made.columns)
     return [note("blank-columns", says, count=count)] if count else []
-
-
-def name_columns(header: Sequence[str]) -> tuple[list[str], list[Finding]]:
-    """Return a name for each column, each once however it looks, and what had to be done for it."""
-    names: list[str] = []
-    taken = {"rowid"}  # DuckDB's own name for the number of a row
-    without, twice = [], []
-    for place, written in enumerate(header, start=1):
-        name = " ".join(written.split())
-        if not name:
-            without.append(place)
-            name = f"columna_{place}"
-        base, times = name, 1
-        while look_of(name).casefold() in taken:
-            times += 1
-            name = f"{base}_{times}"
-        if times > 1:
-            twice.append(name)
-        taken.add(look_of(name).casefold())
-        names.append(name)
-    findings = []
-    if without:
-        says = ngettext("1 column has no name. It is called %(names)s.", "%(n)s columns have no name: %(names)s.")
-        called = ", ".join(f"columna_{place}" for place in without[:10])
-        findings.append(warning("column-without-name", says, count=len(without), names=called))
-    if twice:
-        says = ngettext(
-            "1 name stands over more than one column. The second is called %(names)s.",
-            "%(n)s names of columns are repeated. The later ones are called %(names)s.",
-        )
-        repeated = warning("column-name-repeated", says, count=len(twice), names=", ".join(twice[:10]))
-        findings.append(repeated.with_hint(spell_difference(filter(str.strip, header))))
-    return names, findings
 
 
 class _Fast:

@@ -9,6 +9,7 @@ from tequio.tables.finding import Finding
 from tequio.tables.loading import Loaded
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.suspicion import Suspicion
+from tequio.tables.totals.choice import CODES, Totals
 
 # Their columns have names of their own, by which nothing was judged.
 _OTHER_TABLES = ("second-table", "table-above")
@@ -23,7 +24,7 @@ def mask_findings(table: Loaded, findings: Sequence[Finding], suspicions: Sequen
     whole = [one for one in table.findings if not one.column]
     titles = [one for one in whole if one.code == "header-below-title"]
     masked = titles if _show_somebody(table, titles) else []
-    lost = [one for one in whole if one.is_loss]
+    lost = [one for one in whole if one.is_loss or one.code == CODES[Totals.ASIDE]]
     if hidden or any(one.code in _OTHER_TABLES for one in lost) or _show_somebody(table, lost):
         masked += (one for one in whole if one.is_loss or any(at.row >= table.first for at in one.examples))
     return [drop_text(one) if one in masked or hidden & set(one.column.split(", ")) else one for one in findings]

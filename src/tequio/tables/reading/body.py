@@ -114,24 +114,19 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
         sure, likely = _sections(lone, body.without(top), last[-1][0], is_blank)
         body.take("section-row", (row for row in lone if row[0] in sure or row[0] in headings))
         body.doubts["lone-rows"] = body.without(row for row in lone if row[0] in likely)
-    if last and top and last[0][0] <= body.without([*top, last[0]])[0][0]:  # all rows of the table are at hand
-        body.doubts["total-among-rows"] = subtotals.find_grand(body.without(last))
     if len(header) > 1 and body.second == END and len(top := body.without(top)) > 3 and (last := body.without(last)):
-        _find_grand(body, table, top, last)
+        _take_grand(body, table, top, last)
     return body
 
 
-def _find_grand(body: Body, table: Table, top: Sequence[Row], last: Sequence[Row]) -> None:
-    """Tell whether the first or last row is the total of a table of any length; a last one without a label goes."""
-    for row in (last[-1], top[0]):
-        others = [cells for number, cells in dict([*top, *last]).items() if number != row[0]]
-        count = subtotals.count_sums(row[1], others, partial(table.add_up, without={*body.numbers, row[0]}))
-        if row is last[-1] and count > 1 and "text" not in map(kind_of, row[1]):
-            body.tail = replace(body.tail, totals=(row[0], *body.tail.totals))
-            body.numbers.add(row[0])
-            body.doubts.pop("total-among-rows", None)
-        elif count:
-            body.doubts["total-among-rows"] = [row]
+def _take_grand(body: Body, table: Table, top: Sequence[Row], last: Sequence[Row]) -> None:
+    """Set the last row aside if it has no word, and is the sum of several columns; tables/totals finds all others."""
+    number, row = last[-1]
+    if "text" not in map(kind_of, row):
+        others = [cells for at, cells in dict([*top, *last]).items() if at != number]
+        if subtotals.count_sums(row, others, partial(table.add_up, without={*body.numbers, number})) > 1:
+            body.tail = replace(body.tail, totals=(number, *body.tail.totals))
+            body.numbers.add(number)
 
 
 def judge_end(table: Table, width: int, blank: Sequence[int]) -> Body:

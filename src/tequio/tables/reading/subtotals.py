@@ -20,9 +20,6 @@ _LEAST = 1_000  # a smaller number may be a sum by chance
 _LEVELS = 8  # times that subtotals among the rows may repeat the whole
 _TRIED = 3  # columns that are added up
 _LABEL = re.compile(FIRST, re.IGNORECASE)
-_WHOLE = re.compile(
-    r"total\b.*|nacional|estatal|(?:todo el )?pa[ií]s|tod[oa]s\b.*|estados unidos mexicanos|rep[uú]blica mexicana", re.I
-)
 _SURE = re.compile(r"sub|\w+ (?:del?|por|en) ", re.IGNORECASE)
 _MEAN = re.compile(r"promedios?\b.{0,30}|media(?: (?:aritm[eé]tica|general|\w+al|del? .{1,20}))?:?", re.IGNORECASE)
 _BESIDE_MEAN = re.compile(r"(?:mediana|moda|m[aá]xim[oa]|m[ií]nim[oa]|desviaci[oó]n(?: \w+)?|total|suma)s?:?", re.I)
@@ -49,14 +46,6 @@ def find(between: Callable[[int, int, int], list[Row]], suspects: Sequence[Row],
             return []
     is_usual = len(found) > 1 and any(size > 1 for _row, size, _is_sure in found)
     return [row for row, size, is_sure in found if is_usual or (is_sure and size > 1)]
-
-
-def find_grand(rows: Sequence[Row]) -> list[Row]:
-    """Return the first or the last row of a table, if it is called as the whole, or nothing, and is the sum."""
-    for row in (rows[0], rows[-1]) if len(rows) > 3 else ():
-        if _is_whole(row[1]) and _adds_up(row[1], [cells for number, cells in rows if number != row[0]]):
-            return [row]
-    return []
 
 
 def find_mean(
@@ -98,14 +87,14 @@ def _is_mean(text: str, means: Iterable[float | None]) -> bool:
 
 
 def count_sums(cells: Cells, near: Sequence[Cells], add_up: Callable[[int, str], tuple[float, float, float]]) -> int:
-    """Return in how many of its first columns a row that is called as the whole, or nothing, has the sum of a table.
+    """Return in how many of its first columns a row whose first cell is empty has the sum of a table.
 
     `add_up` tells of all other rows, by column and decimal mark; it is asked only if the `near` ones do not add up to
     too much already. Where they hold subtotals, they add up to a multiple.
     """
     large = [at for at, cell in enumerate(cells) if kind_of(cell) == "number" and _value(text_of(cell), "_") >= _LEAST]
     count = 0
-    for column in large[:_TRIED] if _is_whole(cells) else ():
+    for column in large[:_TRIED] if not text_of(cells[0]) else ():
         text = text_of(cells[column])
         for point in ".," if re.search("[.,]", text) else ".":
             value = _value(text, point)
@@ -115,11 +104,6 @@ def count_sums(cells: Cells, near: Sequence[Cells], add_up: Callable[[int, str],
                 times = range(1, _LEVELS + 1) if most < value else ()
                 count += any(abs(one - value * level) < 0.011 for one in sums for level in times)
     return count
-
-
-def _is_whole(cells: Cells) -> bool:
-    words = [text_of(cell) for cell in cells if kind_of(cell) == "text" and not is_filler(cell)]
-    return any(map(_WHOLE.fullmatch, words)) or not (words or text_of(cells[0]))
 
 
 def _label(cells: Cells) -> str:

@@ -142,8 +142,6 @@ def test_what_is_no_data_is_set_aside_and_named(file: Path, case: str) -> None:
         "tarea,quién,a,b¶Taller,Archivo,1,2¶Mesa,Archivo,3,4¶Elaboración del manual,,,",
         "tarea,quién,a,b¶Taller,Archivo,1,2¶Mesa,Archivo,3,4¶Responsable de datos nombrado,Archivo,,",
         "empresa,monto¶Cable,10¶Fibra,20¶Total Play,30¶Radio,5",
-        "sexo,año,n¶H,2020,1¶M,2020,2¶Total,2020,3¶H,2021,2¶M,2021,2¶Total,2021,4",
-        "lugar,sexo,n¶A,H,1¶A,M,2¶A,Total,3¶B,H,2¶B,M,2¶B,Total,4",
         "etiqueta,n,m¶#agua,1,2¶#luz,,¶#obra,3,4",
         "puesto,n,m¶uno,1,2¶#2,,¶tres,3,4¶# de casos,5,6",
         "m,a,b¶León,1,2¶Romita,,¶Silao,3,4¶Celaya,5,6¶Ocampo,,¶Tarimoro,7,8",
@@ -177,6 +175,8 @@ def test_rows_that_only_look_so_stay(file: Path, text: str) -> None:
         ("m,a,b¶León,1,2¶Zona Norte,,¶Celaya,5,6¶Zona Sur,,¶Silao,7,8", "lone-rows", [3, 5]),
         ("m,a¶Nacional,6¶x,1¶y,2¶z,3", "total-among-rows", [2]),
         ("m,a¶x,1¶y,2¶z,3¶,6", "total-among-rows", [5]),
+        ("sexo,año,n¶H,2020,1¶M,2020,2¶Total,2020,3¶H,2021,2¶M,2021,2¶Total,2021,4", "total-among-rows", [4, 7]),
+        ("lugar,sexo,n¶A,H,1¶A,M,2¶A,Total,3¶B,H,2¶B,M,2¶B,Total,4", "total-among-rows", [4, 7]),
     ],
 )
 def test_what_may_be_data_stays_and_is_warned_of(file: Path, text: str, code: str, rows: list[int]) -> None:

@@ -54,8 +54,8 @@ def test_rows_are_not_short_of_a_column_that_is_none() -> None:
         (f",Total,{WHOLE},{2 * WHOLE}", {"total-among-rows": [2]}),
         (f',Nacional,"{WHOLE:,}",7', {"total-among-rows": [2]}),
         (f"0,Total,{WHOLE},7¶99,Colima,{WHOLE - 9},1¶98,Jalisco,9,1", {"total-among-rows": [2]}),
-        (f",Total,{WHOLE + 1},{2 * WHOLE + 1}", {}),
-        (f"0,Colima,{WHOLE},{2 * WHOLE}", {}),
+        (f",Total,{WHOLE + 1},{2 * WHOLE + 1}", {"total-among-rows": [2]}),
+        (f"0,Colima,{WHOLE},{2 * WHOLE}", {"total-among-rows": [2]}),
         ("0,Estatal,1500,3000", {}),
     ],
 )
@@ -70,7 +70,7 @@ def test_the_total_on_top_of_a_long_table_is_told_and_stays(top: str, found: dic
     [
         (f",,{WHOLE},{2 * WHOLE}", {"totals-row": [252]}, 250),
         (f",,{WHOLE},", {"total-among-rows": [252]}, 251),
-        (f",,{WHOLE + 5},{2 * WHOLE + 5}", {}, 251),
+        (f",,{WHOLE + 5},{2 * WHOLE + 5}", {"total-among-rows": [252]}, 251),
         ("¶,,,27¶,,,3", {"footer-row": [253, 254]}, 250),
         (",,,27", {}, 251),
     ],

@@ -10,8 +10,8 @@ from tequio.tables import engine
 from tequio.tables.assessment import Assessment
 from tequio.tables.checked import Held
 from tequio.tables.finding import Finding, note
+from tequio.tables.headings import name_columns
 from tequio.tables.kinds.reading import Kind, Reading
-from tequio.tables.loading import name_columns
 from tequio.tables.profiling import Column
 from tequio.tables.totals.name import MARK, find_mark
 

@@ -1,0 +1,40 @@
+"""What becomes of the totals among the rows, and how that is said."""
+
+from __future__ import annotations
+
+from collections.abc import Mapping, Sequence
+from enum import StrEnum
+
+from tequio.kit.tongue import Says, ngettext
+from tequio.tables.finding import Example, Finding, Severity
+
+
+class Totals(StrEnum):
+    """They stay and are marked, they are set aside, or somebody said that they are data."""
+
+    MARKED = ""
+    ASIDE = "aside"
+    DATA = "data"
+
+
+CODES = {Totals.MARKED: "total-among-rows", Totals.ASIDE: "totals-set-aside", Totals.DATA: "totals-are-data"}
+_SAYS: Mapping[Totals, Says] = {
+    Totals.MARKED: ngettext(
+        "1 row is the total of others. It stays in the data: whoever adds up a column counts them more than once.",
+        "%(n)s rows are totals of others. They stay in the data: whoever adds up a column counts those more than once.",
+    ),
+    Totals.ASIDE: ngettext(
+        "1 row is the total of others. It was set aside, as was asked.",
+        "%(n)s rows are totals of others. They were set aside, as was asked.",
+    ),
+    Totals.DATA: ngettext(
+        "1 row looks like the total of others. It counts as data, as was asked.",
+        "%(n)s rows look like totals of others. They count as data, as was asked.",
+    ),
+}
+
+
+def tell_totals(choice: Totals, count: int, first: Sequence[Example]) -> Finding:
+    """Say how many rows are totals, and which are the first; it is a warning until somebody chooses."""
+    severity = Severity.NOTE if choice else Severity.WARNING
+    return Finding(CODES[choice], severity, _SAYS[choice], count=count, examples=tuple(first))

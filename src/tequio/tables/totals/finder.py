@@ -1,0 +1,122 @@
+"""Finds the rows of a table that are totals of others: by INEGI's keys, by their words, and by their sums.
+
+Keys and words are compared in SQL. For sums that nothing announces the rows are read in order; those of a long table
+only if its ends or its greatest numbers show some, so that a table without totals costs little.
+"""
+
+from __future__ import annotations
+
+import re
+import sys
+from collections.abc import Callable, Collection, Sequence
+from dataclasses import replace
+from functools import lru_cache, partial
+from itertools import batched
+from operator import call, itemgetter
+
+import duckdb
+
+from tequio.tables.engine import list_numbers
+from tequio.tables.reading.cells import kind_of
+from tequio.tables.totals import words
+from tequio.tables.totals.blocks import CALLED, NAMED, Line, Stack, find_blocks
+from tequio.tables.totals.figures import LONGEST, Figures, Label, is_serial, read_figures, select_rest
+from tequio.tables.totals.keys import find_by_keys
+from tequio.tables.totals.labels import find_by_label, list_labels
+
+_SHORT, _LONGEST = 1_000, 1_000_000  # rows that are read unasked, and at all
+_END = 150  # rows at each end of a long table
+_GREATEST, _SHARE = (
+    1_000,
+    0.3,
+)  # so many rows of a long table, at most, hold so much of a column, if they are its totals
+_BITS = 8  # of a sum among them that is worth reading all rows
+_KEPT = 2_048  # cells of a column whose shape is remembered
+_KEY = re.compile(r"[0-9][0-9. -]*")
+_ROUNDS = 3  # a total above may head subtotals below
+
+
+def find_totals(
+    connection: duckdb.DuckDBPyConnection, columns: Sequence[str], last: int, known: Collection[int] = ()
+) -> list[int]:
+    """Return the rowids of the totals of the table `data`, none of whose rows has a greater one than `last`."""
+    table = read_figures(connection, columns, last)
+    if not table.amounts:
+        return sorted(known)
+    found = {*known, *find_by_keys(table)}
+    for column, label in list_labels(table):
+        found |= find_by_label(table, column, label, found)
+    lines: list[Line] = []
+    for _round in range(_ROUNDS if last <= _LONGEST else 0):
+        if not (steps := (1, -1) if last <= _SHORT else _probe_ends(table, found) or _probe_greatest(table, found)):
+            break
+        lines = [one for one in lines or _read_lines(table, select_rest(found)) if one[0] not in found]
+        if not (more := max((find_blocks(lines[::step]) for step in steps), key=itemgetter(0))[1]):
+            break
+        found |= more
+    return sorted(found)
+
+
+def _probe_ends(table: Figures, found: Collection[int]) -> list[int]:
+    """Return 1 if the first rows have totals below them, and -1 if the last have totals above."""
+    rest = select_rest([one for one in found if not _END <= one <= table.last - _END])
+    ends = {1: f"rowid < {_END} AND {rest}", -1: f"rowid > {table.last - _END} AND {rest}"}
+    return [
+        step
+        for step, where in ends.items()
+        if Stack(_read_lines(replace(table, labels=()), where)[::step], least=1).read()
+        and find_blocks(_read_lines(table, where)[::step])[1]
+    ]
+
+
+def _probe_greatest(table: Figures, found: Collection[int]) -> list[int]:
+    """Return the same of the greatest numbers of a column, with all rows between two of them added up as one."""
+    rest, most = select_rest(found), min(_GREATEST, table.last // 20)
+    measures = ", ".join(f"sum({one.value}), max({one.value}, {most})" for one in table.amounts)
+    (measured,) = table.ask(f"SELECT {measures} FROM data WHERE {rest}")
+    for amount, (whole, greatest) in zip(table.amounts, batched(measured, 2, strict=True), strict=True):
+        if not whole or sum(greatest) < _SHARE * whole:
+            continue
+        rows = f"(SELECT rowid AS id, {amount.value} AS amount FROM data WHERE {rest})"
+        ids = [one for (one,) in table.ask(f"SELECT id FROM {rows} WHERE amount > {greatest[-1]}")]
+        starts = list_numbers(sorted({0, *ids, *(one + 1 for one in ids)}))
+        asked = f"SELECT since, sum(amount) FROM {rows} ASOF JOIN (SELECT {starts} AS since) ON id >= since GROUP BY 1"
+        lines: list[Line] = [(since, str(since), (added or 0,)) for since, added in sorted(table.ask(asked))]
+        if steps := [step for step in (1, -1) if any(one.bits >= _BITS for one in Stack(lines[::step]).read())]:
+            return steps
+    return []
+
+
+def _read_lines(table: Figures, where: str) -> list[Line]:
+    shapers = [lru_cache(_KEPT)(_choose_shaper(one)) for one in table.labels]
+    cells = [
+        *(f"left({one.cell}, {LONGEST})" for one in table.labels),
+        *(f"coalesce({one.value}, 0)" for one in table.amounts),
+    ]
+    asked = table.connection.execute(f"SELECT rowid, {', '.join(cells)} FROM data WHERE {where}")
+    nameless, lines = "|".join("-" * len(shapers)) or None, list[Line]()
+    while rows := asked.fetchmany(10_000):
+        for rowid, *row in rows:
+            shape = sys.intern("|".join(map(call, shapers, row, strict=False)))
+            lines.append((rowid, CALLED if shape == nameless else shape, tuple(row[len(shapers) :])))
+    return sorted(lines)
+
+
+def _choose_shaper(column: Label) -> Callable[[str | None], str]:
+    """Return what tells a cell of a total from those of its rows, in a letter or two."""
+    if column.called.startswith("nivel") and len(set(column.seen)) < 8:
+        return lambda cell: (cell or "-").lower()
+    has_keys = not is_serial(column.seen) and not all(kind_of(one) in ("year", "date") for one in column.seen)
+    return partial(_tell_shape, has_keys=has_keys)
+
+
+def _tell_shape(cell: str | None, *, has_keys: bool) -> str:
+    if not (text := (cell or "").lstrip()):
+        return "-"
+    if key := _KEY.match(text):
+        return str(len(key[0].rstrip("0. -"))) if has_keys else ""
+    if (label := words.fold_label(text)) in words.STATES:
+        return f"{NAMED}s"
+    if words.MAY_BE_TOTAL.fullmatch(label):
+        return CALLED if re.fullmatch(words.WHOLE, label) else f"{NAMED}t"
+    return f"{'u' if text.isupper() else 'l'}{len(cell or '') - len(text)}"

@@ -1,0 +1,122 @@
+"""Totals that are a category: “Total” beside “Hombres” and “Mujeres”, “Nacional” beside the states, in any order.
+
+The rows so called are compared with the others that are alike in every other column. Where they are rates, which do
+not add up, the column must be one of places, sexes or ages, with one such row in each group.
+"""
+
+from __future__ import annotations
+
+import re
+from collections import Counter
+from collections.abc import Collection, Iterator, Sequence
+
+from tequio.tables.engine import quote_text
+from tequio.tables.totals import words
+from tequio.tables.totals.figures import ONE, Figures, Label, select_rest
+
+_MOST = 4  # words of a column that are tried
+_LEVELS = 4  # times that the other rows may hold the whole, with their own subtotals
+_MOSTLY, _NEARLY_ALL = 0.66, 0.9
+_BITS = 12  # that the sums must tell, where the word alone tells little
+_DIVIDES = re.compile(r"\b(?:entidad|ent|municipio|mun|alcaldia|localidad|region|sexo|edad)\b")
+
+
+def list_labels(table: Figures) -> Iterator[tuple[Label, str]]:
+    """Yield the words that may stand for all the others of their column, the rarest first."""
+    for one in table.labels:
+        folded = Counter[str]()
+        for text, times in Counter(one.seen).items():
+            if len(text) < 50 and words.MAY_BE_TOTAL.fullmatch(label := words.fold_label(text)):
+                folded[label] += times
+        yield from ((one, label) for label, _times in reversed(folded.most_common(_MOST)))
+
+
+def find_by_label(table: Figures, column: Label, label: str, found: Collection[int]) -> set[int]:
+    """Return the rows that are called so, if they are totals; not those whose parts the table lacks."""
+    others = [one.cell for one in table.labels if one is not column]
+    same = f"SELECT {column.cell} FROM (SELECT DISTINCT {column.cell} FROM data) WHERE "
+    same += f"{words.fold_sql(column.cell)} = {quote_text(label)}"
+    if found and not table.ask(f"SELECT 1 FROM data WHERE {column.cell} IN ({same}) AND {select_rest(found)} LIMIT 1"):
+        return set()
+    cells = [f"rowid AS id, ({column.cell} IN ({same})) IS true AS is_whole, {column.cell} AS part"]
+    cells += (f"hash({one}) AS by{at}" for at, one in enumerate(others))
+    cells += (f"{one.value} AS amount{at}" for at, one in enumerate(table.amounts))
+    table.connection.execute(
+        f"CREATE TEMP TABLE called AS SELECT {', '.join(cells)} FROM data WHERE {select_rest(found)}"
+    )
+    try:
+        by = f"hash({', '.join(_choose_shared(table, len(others))) or 0})"
+        if not _is_total(table, column, label, by):
+            return set()
+        asked = f"SELECT id FROM called WHERE is_whole AND {by} IN (SELECT {by} FROM called WHERE NOT is_whole)"
+        return {one for (one,) in table.ask(asked)}
+    finally:
+        table.connection.execute("DROP TABLE called")
+
+
+def _choose_shared(table: Figures, count: int) -> list[str]:
+    """Return the columns that part the groups: not a key or a folio, of which the totals have their own."""
+    shares = (
+        f"(SELECT avg((by{at} IN (SELECT by{at} FROM called WHERE NOT is_whole))::INT) FROM called WHERE is_whole)"
+        for at in range(count)
+    )
+    (found,) = table.ask(f"SELECT {', '.join(shares)}") if count else [()]
+    return [f"by{at}" for at, share in enumerate(found) if share and share >= 0.5]
+
+
+def _is_total(table: Figures, column: Label, label: str, by: str) -> bool:
+    for at, amount in enumerate(table.amounts):
+        ((groups, several, exact, bits, near, alone, above, within, most, parts),) = table.ask(_compare_groups(by, at))
+        if not groups or not several:
+            continue
+        is_whole, is_even = bool(re.fullmatch(words.WHOLE, label)), alone >= _NEARLY_ALL * groups
+        if exact >= _MOSTLY * groups and (bits >= _BITS or (is_whole and is_even and bits >= 2)):
+            return True
+        if re.fullmatch(words.SURE, label) and several >= _MOSTLY * groups:
+            return True
+        if not (is_whole and is_even):
+            continue
+        is_many, is_above = groups > 2 or parts > 7, above >= _NEARLY_ALL * groups
+        if is_above and (
+            (is_many and near >= _NEARLY_ALL * groups) or (re.fullmatch(words.PLAIN, label) and parts > 3)
+        ):
+            return True
+        is_rate = (amount.is_rate or most <= 100 * ONE) and within >= _NEARLY_ALL * groups
+        if _divides(column) and (is_rate or (is_above and is_many) or re.fullmatch(words.COUNTRY, label)):
+            return True
+    return False
+
+
+def _compare_groups(by: str, at: int) -> str:
+    """Return the query of how many groups have a total, and of how it stands to the other rows in how many."""
+    value = f"amount{at}"
+    return f"""
+        WITH groups AS (
+            SELECT count(*) FILTER (is_whole) AS wholes, count(*) FILTER (NOT is_whole) AS parts,
+                count(DISTINCT part) FILTER (NOT is_whole) AS names, sum({value}) FILTER (is_whole) AS whole,
+                sum({value}) FILTER (NOT is_whole) AS added, min({value}) FILTER (NOT is_whole) AS low,
+                max({value}) FILTER (NOT is_whole) AS high, bool_and({value} % {ONE} = 0) AS is_round
+            FROM called GROUP BY {by} HAVING whole <> 0 AND parts > 0),
+        compared AS (
+            SELECT *, gcd(whole::HUGEINT, gcd(low, high)) AS unit,
+                least({_LEVELS}, greatest(1, round(added / whole))) AS times, abs(added - times * whole) AS off,
+                off = 0 OR (off <= CASE WHEN is_round THEN {ONE} ELSE {ONE // 10} END * sqrt(parts)
+                    AND off * 50 < abs(whole)) AS is_right,
+                is_right AND (times = 1 OR (high < whole AND parts > 2 * times * wholes)) AS is_exact
+            FROM groups)
+        SELECT count(*), count_if(parts > wholes), count_if(is_exact),
+            coalesce(sum(log2(1 + abs(whole) / (2 * off + unit))) FILTER (is_exact AND parts > wholes), 0),
+            count_if(parts > wholes AND added / whole BETWEEN 0.9 AND 1.02),
+            count_if(parts > wholes AND names * wholes >= {_MOSTLY} * parts AND (wholes = 1 OR is_exact)),
+            count_if(whole >= high), count_if(whole BETWEEN low AND high), max(high), max(parts)
+        FROM compared
+    """
+
+
+def _divides(column: Label) -> bool:
+    """Tell whether the values of a column are the parts of one whole."""
+    return bool(_DIVIDES.search(column.called)) or _are_states(column.seen)
+
+
+def _are_states(seen: Sequence[str]) -> bool:
+    return sum(words.fold_label(one) in words.STATES for one in set(seen)) * 2 > len(set(seen))

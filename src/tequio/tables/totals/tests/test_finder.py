@@ -1,0 +1,129 @@
+"""Among the rows of a table…"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from random import Random
+
+import duckdb
+import pytest
+
+from tequio.tables.tests.brought import reference_table
+from tequio.tables.tests.reading_text import read_file
+from tequio.tables.totals.finder import find_totals
+from tests.chance import dice
+
+# A row that begins with “>” is a total.
+TABLES = {
+    "a word in the third column": "a,m,mes,n¶1,A,ene,2¶1,A,feb,5¶>1,A,Total,7¶1,B,ene,1¶1,B,feb,8¶>1,B,Total,9",
+    "a category, in any order": "sexo,año,n¶>Total,2020,3¶>Total,2021,4¶H,2020,1¶H,2021,2¶M,2020,2¶M,2021,2",
+    "one odd cell": "m,mes,n¶A,e,21¶A,f,50¶>A,Suma,71¶B,e,N/D¶B,f,80¶>B,Suma,97¶C,e,33¶C,f,41¶>C,Suma,74",
+    "rounding": "m,n¶>Nacional,100.0¶x,33.3¶y,33.3¶z,33.3",
+    "no word at the end": "f,monto¶a,1382.41¶b,7657.42¶c,s/d¶d,6921.22¶e,2444.61¶>,18441.16",
+    "a state on top": "lugar,n¶>Colima,731¶Armería,276¶Colima,157¶Comala,298¶>Sonora,944¶Altar,402¶Hidalgo,542",
+    "no shape at all": "l,n¶>Norte,7312¶Ures,2761¶Naco,4551¶>Sur,9443¶Altar,4021¶Yécora,5422¶>Este,815¶Bácum,815",
+    "chapters with keys": "clave,c,monto¶>1000,a,900¶>1100,b,500¶1110,c,200¶1120,d,300¶>1200,e,400¶1210,f,400"
+    "¶>2000,g,1150¶>2100,h,850¶2110,i,150¶2120,j,700¶>2200,k,300¶2210,l,120¶2220,m,180",
+    "a total above and subtotals below": "z,m,n¶>Todo,,1675¶N,a,276¶N,b,455¶>N,,731¶S,c,402¶S,d,542¶>S,,944",
+    "a decimal comma": "c,n¶>OBRA,1.500;25¶calle,1.000;20¶pozo,500;05¶>AGUA,730;5¶red,700¶cloro,30;5",
+    "keys beside rates": "cve_ent,cve_mun,tasa¶>00,000,4.1¶>01,000,3.2¶01,001,2.5¶01,002,7¶01,999,1¶99,999,2",
+    "whole keys that lost a zero": "cvegeo,tasa¶>0,4.1¶>1000,3.2¶1001,2.5¶1002,7¶>14000,5¶14001,6¶14039,4",
+    "the census by locality": "ENTIDAD,MUN,LOC,NOM_LOC,POBTOT¶>31,000,0000,Total de la Entidad,65"
+    "¶>31,000,9998,Localidades de una vivienda,3¶>31,001,0000,Total del Municipio,65¶31,001,0001,Abalá,62"
+    "¶31,001,0003,Kaní,3¶>31,001,9998,Localidades de una vivienda,3",
+    "small localities that are not listed": "MUN,LOC,n¶>001,0000,65¶001,0001,40¶001,0002,22¶001,9998,3",
+    "the country among rates": "municipio,tasa¶Ures,2.5¶>República Mexicana,4.1¶Naco,7.2¶Altar,3",
+    "a firm": "empresa,monto¶Cable,10¶Fibra,20¶Total Play,30¶Radio,5",
+    "postal codes": "cp,casos¶01000,5¶01010,9¶01020,3¶01030,8",
+    "places that are unknown": "cve_ent,entidad,n¶00,No especificado,5¶01,Aguascalientes,9¶06,Colima,3¶99,Otro,1",
+    "a locality that is unknown": "cve_mun,cve_loc,n¶001,0001,7¶001,0002,9¶001,9999,4",
+    "states alone": "cve_ent,cve_mun,n¶01,000,7¶02,000,9¶03,000,4",
+    "a total loss": "folio,pérdida,monto¶a,Total,900¶b,Parcial,400¶c,Parcial,250¶d,Total,800¶e,Parcial,120",
+    "a scope": "programa,ámbito,monto¶a,Nacional,900¶b,Estatal,400¶c,Municipal,250¶d,Estatal,800",
+    "round amounts": "obra,monto,iva¶a,5000,800¶b,5000,800¶c,10000,1600¶d,20000,3200",
+    "a total without its parts": "sexo,año,n¶Total,2019,9¶>Total,2020,30¶H,2020,14¶M,2020,16",
+}
+
+
+@pytest.fixture(scope="module")
+def base() -> Iterator[duckdb.DuckDBPyConnection]:
+    with duckdb.connect(config={"threads": 1}) as connection:
+        yield connection
+
+
+def compare(base: duckdb.DuckDBPyConnection, text: str) -> tuple[list[str], list[str]]:
+    """Return the rows that were taken for totals and are none, and those that were missed."""
+    header, *lines = text.split("¶")
+    names = header.split(",")
+    cells = ", ".join(f"nullif(replace(c[{at}], ';', ','), '') AS \"{one}\"" for at, one in enumerate(names, start=1))
+    rows = "SELECT string_split(unnest(string_split(?, '¶')), ',') AS c"
+    base.execute(f"CREATE OR REPLACE TABLE data AS SELECT {cells} FROM ({rows})", ["¶".join(lines).replace(">", "")])
+    found, totals = set(find_totals(base, names, len(lines))), {at for at, one in enumerate(lines) if one[0] == ">"}
+    return [lines[at] for at in sorted(found - totals)], [lines[at] for at in sorted(totals - found)]
+
+
+@pytest.mark.parametrize("case", TABLES)
+def test_totals_are_found_and_nothing_else(base: duckdb.DuckDBPyConnection, case: str) -> None:
+    assert compare(base, TABLES[case]) == ([], [])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("name", "rows"), [("subtotal_tercera_columna.csv", [8, 15, 22]), ("total_sin_palabra.csv", [303])]
+)
+def test_those_of_a_reference_file_are_warned_of(name: str, rows: list[int]) -> None:
+    (found,) = read_file(reference_table(name)).said("total-among-rows")
+
+    assert [one.row for one in found.examples] == rows
+
+
+def make_tree(chance: Random, sizes: list[int], way: str, most: int) -> str:
+    """Return a table of groups within groups, whose totals stand above or below and are told in some way."""
+    is_above, width = chance.random() < 0.5, chance.randint(1, 3)
+
+    def grow(level: int) -> tuple[list[str], list[int]]:
+        name = "".join(chance.choices("abcdefg", k=6))
+        if level == len(sizes):
+            values = [chance.randint(1, most) for _column in range(width)]
+            return [f"{name},x,{','.join(map(str, values))}"], values
+        parts = [grow(level + 1) for _part in range(chance.randint(max(2, sizes[level] // 2), sizes[level]))]
+        lines = [line for some, _values in parts for line in some]
+        values = [sum(column) for column in zip(*(one for _lines, one in parts), strict=True)]
+        label = {"word": f"{name},Subtotal", "gap": f"{name},", "capitals": f"{name.upper()},x", "": f"{name},x"}[way]
+        total = [f">{label},{','.join(map(str, values))}"] if level else []
+        return ([*total, *lines] if is_above else [*lines, *total]), values
+
+    return "¶".join([",".join(["lugar,tipo", *(f"casos {one}" for one in "abc"[:width])]), *grow(0)[0]])
+
+
+def make_plain(chance: Random, rows: int) -> str:
+    """Return a table without totals, whose numbers are small, round or uneven, so that some are sums by chance."""
+    ways = [
+        lambda: chance.randint(0, 3),
+        lambda: chance.randint(0, 40),
+        lambda: 500 * chance.randint(1, 12),
+        lambda: int(chance.lognormvariate(6, 2)),
+    ]
+    columns, kinds = chance.choices(ways, k=chance.randint(1, 3)), ["", "Parcial", "Total Play", "Hidalgo", "OBRA", "x"]
+    lines = [f"r{at},{chance.choice(kinds)},{','.join(str(one()) for one in columns)}" for at in range(rows)]
+    return "¶".join([",".join(["obra,tipo", *(f"monto {one}" for one in "abc"[: len(columns)])]), *lines])
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("way", ["word", "gap", "capitals", ""])
+def test_totals_are_found_at_every_level_above_or_below(base: duckdb.DuckDBPyConnection, way: str) -> None:
+    chance = dice(64)
+    for sizes in ([4, 6], [3, 4, 5], [6, 400]):
+        assert compare(base, make_tree(chance, sizes, way, 1_000 if way else 10**6)) == ([], [])
+
+
+@pytest.mark.slow
+def test_sums_that_come_about_by_chance_are_no_totals(base: duckdb.DuckDBPyConnection) -> None:
+    chance = Random(64)
+    for rows in (5, 8, 12, 30, 200, 1_500):
+        assert compare(base, make_plain(chance, rows)) == ([], [])
+
+
+@pytest.mark.soak
+def test_those_of_a_long_table_are_found_too(base: duckdb.DuckDBPyConnection) -> None:
+    assert compare(base, make_tree(dice(64), [40, 100, 130], "gap", 1_000)) == ([], [])
