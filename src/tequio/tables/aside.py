@@ -6,7 +6,7 @@ What they are is told by reading/body.py; here the rows are found for it, in one
 from __future__ import annotations
 
 import bisect
-from collections.abc import Callable, Collection, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 
 import duckdb
@@ -224,14 +224,17 @@ def short_findings(numbers: Sequence[int]) -> list[Finding]:
 
 def long_findings(aside: Sequence[Row], width: int) -> list[Finding]:
     """Say which rows had more cells than the header."""
-    if not aside:
-        return []
+    at = (Example(number, _row_text(cells)) for number, cells in aside[:MOST_EXAMPLES])
+    return [count_long(len(aside), width, at)] if aside else []
+
+
+def count_long(count: int, width: int, at: Iterable[Example] = ()) -> Finding:
+    """Say how many rows had more cells than the header."""
     says = ngettext(
         "1 row has more cells than the header, which has %(width)s. It was set aside: mend it in the file.",
         "%(n)s rows have more cells than the header, which has %(width)s. They were set aside: mend them in the file.",
     )
-    at = (Example(number, _row_text(cells)) for number, cells in aside[:MOST_EXAMPLES])
-    return [error("long-rows", says, count=len(aside), at=at, width=width).as_loss()]
+    return error("long-rows", says, count=count, at=at, width=width).as_loss()
 
 
 def _row_text(cells: Sequence[str | None]) -> str:

@@ -89,11 +89,7 @@ def _assess_on(
     known = {**dict.fromkeys(table.texts, TEXT), **(schema.readings if schema else {})}
     habits = None if table.about is None else _DECLARED
     guessing = Guessing(on, [one for one in table.columns if one not in known], table.rows, habits)
-    lacking = schema.lacking(table.columns) if schema else []
-    given = [one for one in (schema.rules if schema else ()) if not set(one.columns) & set(lacking)]
-    if before:
-        given = [*(one for one in given if not isinstance(one.test, Drift)), Rule("drift", before, Severity.WARNING)]
-    lists = {**LISTS, **(catalogues or {})}
+    given, lists = select_rules(schema, table.columns, before), {**LISTS, **(catalogues or {})}
     guessed = {**guessing.readings, **known}
     texts = [one for one in table.columns if guessed[one].kind is Kind.STRING]
     search = on.begin(lambda: begin_scan(on.cursor, texts, few(), table.number)) if is_personal else None
@@ -129,6 +125,23 @@ def _assess_on(
     return Assessment(columns, checked.rows, checked.results, findings, suspicions, checked.odd)
 
 
+def select_rules(schema: Schema | None, columns: Sequence[str], before: Drift | None) -> list[Rule]:
+    """Return the rules that a table of these columns can be held to, with that about its number of rows."""
+    given = [one for one in (schema.rules if schema else ()) if set(one.columns) <= set(columns)]
+    if before:
+        return [*(one for one in given if not isinstance(one.test, Drift)), Rule("drift", before, Severity.WARNING)]
+    return given
+
+
+def tell_broken_letters(column: str, count: int) -> Finding:
+    """Say that cells of a column were once read in the wrong encoding."""
+    says = ngettext(
+        "Column “%(column)s”: 1 cell has broken letters (“Ã³” for “ó”). Export the file again, as UTF-8.",
+        "Column “%(column)s”: %(n)s cells have broken letters (“Ã³” for “ó”). Export the file again, as UTF-8.",
+    )
+    return error("broken-letters", says, count=count, column=column)
+
+
 def _list_values(readings: Mapping[str, Reading], checked: checking.Checked) -> set[str]:
     """Return the columns that the check has shown to hold only days or short numbers, which hide nobody."""
     read = {one.rule.columns[0] for one in checked.results if isinstance(one.rule.test, Readable) and not one.count}
@@ -158,11 +171,7 @@ def _column_findings(column: Column) -> list[Finding]:
         )
         found.append(warning("spaces-at-ends", says, count=column.spaced, column=column.name))
     if column.mangled:
-        says = ngettext(
-            "Column “%(column)s”: 1 cell has broken letters (“Ã³” for “ó”). Export the file again, as UTF-8.",
-            "Column “%(column)s”: %(n)s cells have broken letters (“Ã³” for “ó”). Export the file again, as UTF-8.",
-        )
-        found.append(error("broken-letters", says, count=column.mangled, column=column.name))
+        found.append(tell_broken_letters(column.name, column.mangled))
     if len(column.ways) > 1:
         says_ways = _(
             "Column “%(column)s”: its values are written in several ways: %(ways)s. Write all of them in one."

@@ -79,10 +79,10 @@ class Held:
 class Verdict:
     """What became of one table of several: it was read (`found`), or refused (`refusal`).
 
-    A resource of a package that is no table is neither, and has only `remarks`.
+    A resource of a package that is no table is neither, and has only `remarks`; so has a table of a cluster.
     """
 
-    file: Path
+    file: Path | str
     part: str = ""
     found: Assessment | None = None
     refusal: Unreadable | None = None

@@ -18,7 +18,7 @@ from tequio.tables.kinds.reading import Kind, Reading
 from tequio.tables.kinds.words import NULL
 from tequio.tables.kinds.written import LONGEST, Guess, Habits, Remark, Written, as_text
 from tequio.tables.rules.checking import Checked
-from tequio.tables.rules.local import Local
+from tequio.tables.rules.engine import Engine
 from tequio.tables.rules.rule import Readable, Rule
 
 _SAMPLE = 2_000  # rows from which the kind of a column is guessed, at least
@@ -30,7 +30,7 @@ _MOST_ROUNDS = 3  # after which a column that still changes is text
 class Guessing:
     """The guesses of some columns of a table."""
 
-    def __init__(self, on: Local, columns: Sequence[str], rows: int, habits: Habits | None = None) -> None:
+    def __init__(self, on: Engine, columns: Sequence[str], rows: int, habits: Habits | None = None) -> None:
         self.habits = habits  # where the file declares them
         sampled = min(_SAMPLE, max(_FIRST, _SAMPLE_CELLS // max(len(columns), 1)))
         self.on, self.step, self.rounds = on, max(1, rows // sampled), 0

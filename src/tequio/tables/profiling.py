@@ -29,7 +29,7 @@ _FAR = 3.0  # times the middle half beyond which a number is far away
 _NUMERIC = (Kind.INTEGER, Kind.NUMBER)
 _LETTERS, _FIGURE = re.compile(r"[^\W\d_]+"), re.compile("9[9., ]*")
 # UTF-8 that was read as something else, and letters that were lost. “€” is sought much faster than “â€”.
-_BROKEN = "contains({0}, 'Ã') OR contains({0}, '\ufffd') OR (contains({0}, '€') AND contains({0}, 'â€'))"
+BROKEN = "contains({0}, 'Ã') OR contains({0}, '\ufffd') OR (contains({0}, '€') AND contains({0}, 'â€'))"
 
 
 @dataclass(frozen=True)
@@ -88,7 +88,7 @@ class Profile:
             "spaced": scan.count(f"{cell} < '!' OR suffix({cell}, ' ')"),
         }
         if kind is Kind.STRING:
-            mangled = scan.count(_BROKEN.format(cell))
+            mangled = scan.count(BROKEN.format(cell))
             return found | {"least": f"min({cell})", "most": f"max({cell})", "mangled": mangled}
         value = language.value(column)
         found |= {"least": f"min({value})", "most": f"max({value})"}

@@ -64,7 +64,7 @@ class FailOn(StrEnum):
 
 @command(_("Say what is wrong in a table: rows, cells, rules, personal data."), group=group, cls=QuickCommand)
 def check(
-    files: Annotated[list[Path], typer.Argument(metavar="FILE", help=_("One file, or several."), readable=False)],
+    files: Annotated[list[str], typer.Argument(metavar="FILE", help=_("One file, or several."))],
     rules: Rules = None,
     part: Part = "",
     lists: Lists = None,
@@ -84,12 +84,20 @@ def check(
     junit: Annotated[Path | None, typer.Option(help=_("Write the report as JUnit XML, for a build server."))] = None,
     fail_on: Annotated[FailOn, typer.Option(help=_("With “error”, warnings alone end with 0."))] = FailOn.WARNING,
     join_sheets: Join = False,
+    spark: Annotated[
+        str, typer.Option(metavar="sc://HOST:PORT", help=_("Count the rules on this Spark Connect server."))
+    ] = "",
 ) -> int:
     from tequio.config.cli import data_checking
 
     part = choose_part(part, is_joined=join_sheets)
     reports = data_checking.Reports(as_json, html, xlsx, junit, fails_warnings=fail_on is FailOn.WARNING)
-    return data_checking.run_check(files, part, data_checking.read_terms(rules, lists, last, drift), reports)
+    terms = data_checking.read_terms(rules, lists, last, drift)
+    if spark:
+        from tequio.config.cli import data_cluster
+
+        return data_cluster.run_check(spark, files, part, terms, reports)
+    return data_checking.run_check(list(map(Path, files)), part, terms, reports)
 
 
 @command(_("Say where personal data stands in a table: by column, never showing it."), group=group)

@@ -42,15 +42,25 @@ def run_check(files: Sequence[Path], part: str, terms: Terms, reports: Reports) 
     """Check one table or several, and return the exit code of the worst."""
     if len(files) == 1 and not refuse_folder(files[0]).exists():
         raise typer.BadParameter(_("There is no file %(file)s.") % {"file": files[0]}, param_hint="FILE")
+    prepare_reports(files, reports)
+    if len(files) == 1 and (part or reports.html or reports.xlsx or not checked.is_package(files[0])):
+        verdicts = [_check_one(files[0], part, terms, reports)]
+    else:
+        verdicts = _check_several(files, part, terms, reports)
+    return end_check(verdicts, reports)
+
+
+def prepare_reports(files: Sequence[Path], reports: Reports) -> None:
+    """Make the folders of the reports; refuse one that would be written over a file that is checked."""
     for option, report in (("--html", reports.html), ("--xlsx", reports.xlsx), ("--junit", reports.junit)):
         if report and report.exists() and any(one.exists() and report.samefile(one) for one in files):
             raise typer.BadParameter(_("%(file)s is there already.") % {"file": report}, param_hint=option)
         if report:
             report.parent.mkdir(parents=True, exist_ok=True)
-    if len(files) == 1 and (part or reports.html or reports.xlsx or not checked.is_package(files[0])):
-        verdicts = [_check_one(files[0], part, terms, reports)]
-    else:
-        verdicts = _check_several(files, part, terms, reports)
+
+
+def end_check(verdicts: Sequence[Verdict], reports: Reports) -> int:
+    """Write the report for a build server, if it was asked for, and return the exit code of the worst verdict."""
     failing = {Severity.ERROR, Severity.WARNING} if reports.fails_warnings else {Severity.ERROR}
     if reports.junit:
         from tequio.tables.reports import junit

@@ -15,7 +15,7 @@ NO_HELP = {"help": False, "data": {"help": False, "check": {"help": False}}, "pl
 
 
 class QuickCommand(TyperCommand):
-    """Takes defaults, a `source`, and `files` and `rules` that can be read, as they are. Typer judges all else."""
+    """Takes defaults, a `source`, `files`, and `rules` that can be read, as they are. Typer judges all else."""
 
     def __init__(self, *args: Any, **settings: Any) -> None:
         super().__init__(*args, **settings)
@@ -26,8 +26,8 @@ class QuickCommand(TyperCommand):
 def _take_value(parameter: Any, judge: Callable[[Any, Any], Any], context: Any, value: Any) -> Any:
     if not parameter.required and value is parameter.default:
         return value
-    if parameter.name == "files" and value and all(map(_is_readable, value)):
-        return tuple(map(Path, value))
+    if parameter.name == "files" and value:
+        return tuple(value)
     if parameter.name == "source" and isinstance(value, str):
         return value
     if parameter.name == "rules" and _is_readable(value):

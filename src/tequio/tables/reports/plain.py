@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING, Any
 
 from tequio.kit.tongue import ENGLISH, Tongue, sentence
@@ -14,6 +14,7 @@ from tequio.tables.quality import scores
 if TYPE_CHECKING:
     from tequio.tables.assessment import Assessment
     from tequio.tables.profiling import Column
+    from tequio.tables.rules.checking import Result
 
 _SAYS = _("%(rows)s rows, %(columns)s columns")
 _ROWS = _("rows")
@@ -39,11 +40,12 @@ def lines(assessment: Assessment, tongue: Tongue = ENGLISH) -> Iterator[str]:
         yield _finding_line(finding, tongue) + _places(finding, tongue)
 
 
-def verdict_lines(verdict: Verdict, tongue: Tongue = ENGLISH) -> Iterator[str]:
-    """Yield the short report on one table of several: its name and size, then what was found."""
+def verdict_lines(verdict: Verdict, tongue: Tongue = ENGLISH, size: tuple[int, int] | None = None) -> Iterator[str]:
+    """Yield the short report on one table of several: its name and size (rows, columns), then what was found."""
     name, found = escape_text(verdict.name), verdict.found
-    size = found and tongue.gettext(_SAYS) % {"rows": f"{found.rows:,}", "columns": len(found.columns)}
-    yield f"{name}: {size}" if size else f"{name}:"
+    size = (found.rows, len(found.columns)) if found else size
+    said = size and tongue.gettext(_SAYS) % {"rows": f"{size[0]:,}", "columns": size[1]}
+    yield f"{name}: {said}" if said else f"{name}:"
     if not verdict.findings:
         yield f"  {tongue.gettext(_FINE)}"
     for finding in verdict.findings:
@@ -87,13 +89,15 @@ def as_json(assessment: Assessment, tongue: Tongue = ENGLISH) -> dict[str, Any]:
             {"family": one.family.name.lower(), "points": one.points, "good": one.good, "all": one.all}
             for one in scores(assessment)
         ],
-        "rules": [
-            {"name": one.rule.name, "severity": str(one.rule.severity), "count": one.count}
-            for one in assessment.results
-        ],
+        "rules": list_rules(assessment.results),
         "findings": [one.as_json(tongue) for one in assessment.findings],
         "worst": str(assessment.worst) if assessment.worst else None,
     }
+
+
+def list_rules(results: Iterable[Result]) -> list[dict[str, Any]]:
+    """Return for programs how many rows break each rule."""
+    return [{"name": one.rule.name, "severity": str(one.rule.severity), "count": one.count} for one in results]
 
 
 def _column_text(column: Column) -> str:

@@ -26,6 +26,10 @@ class Engine(Protocol):
         """Return what a question gives."""
         ...
 
+    def select_some(self, rows: int, least: int, *, first: int) -> str:
+        """Return, as a source, at least so many of its `rows`, the `first` among them."""
+        ...
+
     def few(self, columns: Sequence[str]) -> Mapping[str, Scan]:
         """Return the different cells of those columns that have few of them; of none, where that saves nothing."""
         ...

@@ -2,24 +2,28 @@
 
 from __future__ import annotations
 
+import json
 import os
+import socket
 from collections.abc import Iterator
 from contextlib import nullcontext
 from datetime import datetime
 from pathlib import Path
 from typing import Any
 
+import duckdb
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st
+from typer.testing import CliRunner
 
-from tequio.tables import loading
+from tequio.config.cli.whole import app
+from tequio.tables.checked import Terms, check_file
+from tequio.tables.cluster import check_on_cluster
 from tequio.tables.kinds.values import value_of
-from tequio.tables.limits import DEFAULT, Unreadable
-from tequio.tables.reading.delimited import open_delimited
+from tequio.tables.limits import Unreadable
 from tequio.tables.rules import checking, distributed, schema
 from tequio.tables.rules.distributed import Cluster
-from tequio.tables.rules.local import Local
 from tequio.tables.rules.spark import Spark
 from tequio.tables.rules.tests.tables import table
 from tequio.tables.rules.tests.test_rules import BROKEN, READINGS, field, pieces
@@ -33,29 +37,95 @@ pytestmark = pytest.mark.filterwarnings("ignore::FutureWarning")
 
 
 @pytest.fixture(scope="module")
-def session() -> Iterator[Any]:
+def address() -> Iterator[str]:
     named = os.environ.get("TEQUIO_TEST_SPARK")
-    with nullcontext(named) if named else distributed.sail() as address, distributed.connect(address) as session:
+    with nullcontext(named) if named else distributed.sail() as address:
+        yield address
+
+
+@pytest.fixture(scope="module")
+def session(address: str) -> Iterator[Any]:
+    with distributed.connect(address) as session:
         yield session
 
 
+def check(*words: object) -> Any:
+    return CliRunner().invoke(app, ["data", "check", *map(str, words)], catch_exceptions=False)
+
+
 @pytest.mark.slow
-def test_every_rule_has_the_same_count_on_spark_on_duckdb_and_as_planted(session: Any, tmp_path: Path) -> None:
+def test_every_rule_has_the_same_count_on_spark_on_duckdb_and_as_planted(address: str, tmp_path: Path) -> None:
     path = tmp_path / "solicitudes.csv"
     told = planted.write(path, most_bytes=SIZE)
-    rules = schema.parse(planted.SCHEMA)
-    cluster = Cluster(session)
+    (rules := tmp_path / "rules.json").write_text(json.dumps(planted.SCHEMA))
 
-    cluster.load(path)
-    far = checking.check(cluster, rules.rules, rules.readings)
-    with loading.load_table(open_delimited(path, scratch=tmp_path, limits=DEFAULT), scratch=tmp_path) as loaded:
-        near = checking.check(Local(loaded.connection), rules.rules, rules.readings)
+    ran = check(path, "--rules", rules, "--json", "--spark", address, "--junit", tmp_path / "report.xml")
+    near = check_file(path, Terms(schema.parse(planted.SCHEMA), is_personal=False))
 
-    counts = {one.rule.name: one.count for one in far.results}
+    far = json.loads(ran.stdout)
+    counts = {one["name"]: one["count"] for one in far["rules"]}
     assert counts == {one.rule.name: one.count for one in near.results}
     planned = {rule: sum(told.counts[one] for one in defects) for rule, defects in BROKEN.items()}
     assert {rule: count for rule, count in counts.items() if count} == {r: n for r, n in planned.items() if n}
-    assert far.rows == near.rows == told.rows
+    assert far["rows"] == near.rows == told.rows
+    assert ran.exit_code == 1
+    assert "<failure" in (tmp_path / "report.xml").read_text()
+
+
+def describe(results: Any, findings: Any) -> tuple[dict[str, int], set[tuple[str, str, int]]]:
+    errors = {(one.code, one.column, one.count) for one in findings if one.severity == "error"}
+    return {one.rule.name: one.count for one in results}, errors
+
+
+@pytest.mark.slow
+def test_a_file_as_an_office_saves_it_counts_alike_without_rules(session: Any, tmp_path: Path) -> None:
+    rows = [f'{n:05};"Obra\r\n{n}";$1,{n:03}.50;{n % 28 + 1}/03/2024' for n in range(60)]
+    rows[20:20] = ["", ";;;", "00900;Puente;pendiente;13/03/2024", "00901;Pozo", "00902;Calle;$1.00;13/03/2024;sobra"]
+    path = tmp_path / "obras.csv"
+    path.write_bytes("\r\n".join(["\ufeffObras públicas;;;", "clave;la `obra`.;monto;Monto", *rows, ""]).encode())
+
+    far, near = check_on_cluster(Cluster(session), str(path)), check_file(path, Terms(is_personal=False))
+
+    assert far.readings == {one.name: one.reading for one in near.columns}
+    assert far.checked.rows == near.rows == 62
+    assert describe(far.checked.results, far.findings) == describe(near.results, near.findings)
+    assert describe([], far.findings)[1] == {("long-rows", "", 1), ("not-a-value", "monto", 1)}
+
+
+@pytest.mark.slow
+def test_a_folder_of_parquet_is_one_table(session: Any, tmp_path: Path) -> None:
+    (folder := tmp_path / "pagos.parquet").mkdir()
+    for name in "ab":
+        duckdb.connect().execute(f"COPY (SELECT range AS folio FROM range(3)) TO '{folder / name}.parquet'")
+    rules = schema.parse({"fields": [field("folio", "integer", unique=True, maximum=1)]})
+
+    far = check_on_cluster(Cluster(session), f"{folder}/", Terms(rules))
+
+    assert describe(far.checked.results, [])[0] == {"folio.type": 0, "folio.unique": 3, "folio.maximum": 2}
+
+
+@pytest.mark.slow
+def test_each_file_that_a_cluster_cannot_read_is_told(address: str, tmp_path: Path) -> None:
+    (tmp_path / "windows.csv").write_bytes("clave,nombre\n1,Año\n".encode("cp1252"))
+    (tmp_path / "wide.csv").write_bytes("clave,nombre\n1,Año\n".encode("utf-16"))
+    names = ("windows.csv", "wide.csv", "book.xlsx", "none.csv")
+
+    ran = check(*(f"file://{tmp_path / one}" for one in names), "--json", "--spark", address)
+
+    *codes, missing = (one["findings"][0]["code"] for one in json.loads(ran.stdout))
+    assert codes == ["broken-letters", "spark-encoding", "spark-format"]
+    assert missing in ("spark-no-file", "spark-failed")  # Sail finds no rows, Spark no path
+
+
+@pytest.mark.slow
+def test_a_server_that_does_not_answer_is_told_in_a_sentence(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(distributed, "_RETRIES", 1)
+    with socket.socket() as closed:
+        closed.bind(("127.0.0.1", 0))
+        with pytest.raises(Unreadable) as no, distributed.connect(f"sc://127.0.0.1:{closed.getsockname()[1]}"):
+            pass
+
+    assert no.value.code == "spark-unreachable"
 
 
 CASES: dict[str, tuple[dict[str, Any], dict[str, list[str | None]]]] = {
