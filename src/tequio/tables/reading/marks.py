@@ -14,8 +14,9 @@ from dataclasses import dataclass, field
 from tequio.kit.ordinal import name_column
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, note, warning
+from tequio.tables.reading.colours import ROWS, Colours
 from tequio.tables.reading.package import too_big
-from tequio.tables.reading.runs import Run
+from tequio.tables.reading.runs import Run, as_rows
 from tequio.tables.reading.sheet import Row
 
 HIDDEN_ROW, HIDDEN_CELL, STRUCK = "hidden-rows", "hidden-cells", "struck-cells"
@@ -77,6 +78,7 @@ class Marks:
     is_kept: bool = False  # nothing is, for whoever wants the cells alone
     hidden_columns: set[int] = field(default_factory=set)
     hidden_until: int = 0
+    colours: Colours = field(default_factory=Colours)
     counts: Counter[str] = field(default_factory=Counter)
     places: dict[str, list[tuple[int, int]]] = field(default_factory=lambda: defaultdict(list))
     waiting: list[tuple[str, int, int]] = field(default_factory=list)
@@ -119,6 +121,8 @@ class Marks:
         """Yield the rows of the table, to learn where it ends and what its hidden columns hold."""
         hidden = [at for at, column in enumerate(self.columns) if column in self.hidden_columns]
         for one in rows:
+            for row in as_rows([one]) if self.last < ROWS else ():
+                self.colours.add_row(row)
             self.last = one.numbers[-1] if isinstance(one, Run) else one[0]
             for at in hidden:
                 self.hidden_values[at] += sum(map(bool, one.columns[at] if isinstance(one, Run) else [one[1][at]]))
@@ -136,6 +140,7 @@ class Marks:
             )
             place = header[at] or name_column(self.columns[at] + 1)
             yield warning("hidden-column", says, count=count, column=header[at], place=place).as_loss()
+        yield from self.colours.findings(header, self.columns.start)
         for code, says in (_LOSSES | _NOTES).items():
             if count := self.counts[code]:
                 where = [

@@ -265,6 +265,8 @@ class _Rows:
     def _keep_cell(self, cell: dict[str, str]) -> None:
         value, style = self._cell_value(cell), self._find_style(cell)
         begin, self.column = self.column, self.column + self.repeated
+        if colour := self.styles.backgrounds.get(style):
+            self.seen.marks.colours.paint(range(self.row, self.row + self.times), range(begin, self.column), colour)
         address: Address | None = (" ".join(dict.fromkeys(self.addresses)),) if self.addresses else None
         if "formula" in cell:
             linked, label = parse_link(cell["formula"], self.row)

@@ -35,23 +35,14 @@ class Styles:
     conditions: dict[str, dict[str, str]] = field(default_factory=dict)  # the data style for each, of another one
     lines: dict[tuple[str, str], bool] = field(default_factory=dict)  # whether a style strikes its text out
     may_strike: bool = False
+    backgrounds: dict[str, str] = field(default_factory=dict)  # of cell styles
     texts: set[str] = field(default_factory=set)  # data styles whose own section is that of texts
 
     def start(self, name: str, attributes: dict[str, str]) -> None:
         """Take the beginning of an element."""
         if len(self.codes) + len(self.parents) > _MOST:
             raise too_big()
-        if name in {"style", "default-style"}:
-            self.style = attribute(attributes, "family"), attribute(attributes, "name")
-            self.parents[self.style] = attribute(attributes, "parent-style-name")
-            self.positions.pop(self.style, None)
-            self.lines.pop(self.style, None)
-        elif name == "text-properties" and (written := attribute(attributes, "text-position")):
-            self.positions[self.style] = parse_text_position(written)
-            self.may_shift = self.may_shift or self.positions[self.style] != LEVEL
-        if name == "text-properties" and (line := attribute(attributes, "text-line-through-style")):
-            self.lines[self.style] = line != "none"
-            self.may_strike = self.may_strike or line != "none"
+        self._start_look(name, attributes)
         if name in _DATA:
             self.name = attribute(attributes, "name")
             self.conditions.pop(self.name, None)
@@ -62,6 +53,23 @@ class Styles:
             self.cells[attribute(attributes, "name")] = inherited
         elif self.name:
             self._start_inside(name, attributes)
+
+    def _start_look(self, name: str, attributes: dict[str, str]) -> None:
+        if name in {"style", "default-style"}:
+            self.style = attribute(attributes, "family"), attribute(attributes, "name")
+            self.parents[self.style] = attribute(attributes, "parent-style-name")
+            self.positions.pop(self.style, None)
+            self.lines.pop(self.style, None)
+        elif name == "text-properties" and (written := attribute(attributes, "text-position")):
+            self.positions[self.style] = parse_text_position(written)
+            self.may_shift = self.may_shift or self.positions[self.style] != LEVEL
+        if name == "table-cell-properties" and (colour := attribute(attributes, "background-color").lower()):
+            self.backgrounds[self.style[1]] = "" if colour in {"transparent", "#ffffff"} else colour[:20]
+        if name == "text-properties" and (
+            line := attribute(attributes, "text-line-through-style") or attribute(attributes, "text-line-through-type")
+        ):
+            self.lines[self.style] = line != "none"
+            self.may_strike = self.may_strike or line != "none"
 
     def _start_inside(self, name: str, attributes: dict[str, str]) -> None:
         if name == "number":

@@ -14,6 +14,7 @@ from html.parser import HTMLParser
 
 from tequio.kit import serial
 from tequio.kit.superscripts import LEVEL, SHIFTS, Position
+from tequio.tables.reading.cells import kind_of
 from tequio.tables.reading.links import is_address
 from tequio.tables.reading.marks import COMMENT, HIDDEN_CELL, HIDDEN_ROW, PICTURE, STRUCK
 from tequio.tables.reading.package import refuse_long, too_big, too_wide
@@ -81,6 +82,7 @@ class _Open:
     wide: int = 0  # rows of several cells
     has_names: bool = False
     has_values: bool = False
+    figures: list[bool] = field(default_factory=list)  # whether each of its first two rows has any
     holds_table: bool = False
 
 
@@ -156,7 +158,7 @@ class _Reader(HTMLParser):
             cell.parts.append("\0")
         elif tag in {"sup", "sub"}:
             cell.rich.positions[len(cell.parts)] = Position(SHIFTS[tag])
-        elif tag == "a" and "msocomanchor" in said.get("class", ""):
+        elif tag == "comment" or "msocomanchor" in said.get("class", ""):  # as LibreOffice and Excel write one
             cell.marks.add(COMMENT)
             self.unseen = tag
         elif tag == "a" and is_address(address := said.get("href", "").strip()) and not _SHEET_LINK.match(address):
@@ -261,6 +263,8 @@ class _Reader(HTMLParser):
             return
         if HIDDEN_CELL in here.row_marks:
             line[2].append((HIDDEN_ROW, -1, None))
+        if here.filled < 2:
+            here.figures.append(any(kind_of(text) in {"number", "date"} for text in line[1].values()))
         here.filled, here.wide = here.filled + 1, here.wide + (len(line[1]) > 1)
         self.spool.add_line(here.table, line)
 
@@ -291,7 +295,7 @@ class _Reader(HTMLParser):
         if last is None or here.width != last.width or not here.wide or here.holds_table:
             return False
         is_header = last.wide == 1 or not last.has_values
-        if not (is_header and not here.has_names) and here.filled > 1:
+        if here.filled > 1 and (not is_header or here.has_names or here.figures == [False, True]):
             return False
         if last not in self.found[-1:]:
             self._keep_table(last)

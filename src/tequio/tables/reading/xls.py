@@ -95,13 +95,14 @@ class Xls:
 
     def stretches(self, tab: Tab, seen: GridSeen) -> Iterator[Stretch]:
         """Yield the same rows, many at once."""
-        blocks, hidden, merged, links = self._sheets[tab.number - 1][2:]
+        blocks, hidden, merged, links, painted = self._sheets[tab.number - 1][2:]
         if len(merged) > _MOST_SPANS:
             raise too_big()
         for top, below, left, after in merged:
             if top < below and left < after:
                 seen.spans.setdefault(top + 1, []).append(Span(top + 1, left, below, after - 1))
         seen.marks.hidden_columns.update(hidden)
+        seen.marks.colours.painted = painted
         seen.links.is_expected = bool(links)
         for *corners, address in links:
             seen.links.add(Span(*corners), address)

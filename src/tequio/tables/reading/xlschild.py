@@ -63,6 +63,7 @@ def _write_book(path: str, cells: int, out: BinaryIO) -> dict[str, Any] | str:
         if cells < 0:
             return "too-big"
         blocks = []
+        painted = marks.read_colours(sheet)
         loose, links = marks.read_sheet(index, sheet)
         for begin in range(0, len(filled), _BLOCK):
             at = out.tell()
@@ -72,7 +73,7 @@ def _write_book(path: str, cells: int, out: BinaryIO) -> dict[str, Any] | str:
             blocks.append((at, out.write(marshal.dumps((*block, loose + marks.read_cells(sheet, *block))))))
             loose = []
         hidden = [column for column, info in sheet.colinfo_map.items() if info.hidden or not info.width]
-        sheets.append((sheet.name, bool(sheet.visibility), blocks, hidden, sheet.merged_cells, links))
+        sheets.append((sheet.name, bool(sheet.visibility), blocks, hidden, sheet.merged_cells, links, painted))
         book.unload_sheet(index)
     codes = {key: one.format_str or "" for key, one in book.format_map.items()}
     return {"sheets": sheets, "codes": codes, "from_1904": bool(book.datemode)}

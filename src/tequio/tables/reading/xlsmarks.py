@@ -12,6 +12,7 @@ from collections.abc import Iterator
 from itertools import compress
 from typing import Any
 
+from tequio.tables.reading.colours import COLUMNS, ROWS
 from tequio.tables.reading.formats import read_format
 
 Mark = tuple[str, int, int]  # code, row from 1, column
@@ -44,6 +45,16 @@ class SheetMarks:
         self.struck = {at for at, style in enumerate(book.xf_list) if style.font_index in self.fonts}
         hiding = {key for key, one in book.format_map.items() if read_format(one.format_str or "").hides_text}
         self.hiding = {at for at, style in enumerate(book.xf_list) if style.format_key in hiding}
+        painted = (
+            (at, one.background.pattern_colour_index)
+            for at, one in enumerate(book.xf_list)
+            if one.background.fill_pattern
+        )
+        self.fills = {
+            at: str(colour)
+            for at, index in painted
+            if (colour := book.colour_map.get(index)) not in {None, (255, 255, 255)}
+        }
         listed = self._read_records(book.base) if book.biff_version >= 80 else ()
         self.starts = [
             book.base + int.from_bytes(one[:4], "little") for kind, one in listed if kind == _SHEET and not one[5]
@@ -85,6 +96,14 @@ class SheetMarks:
             elif kind == _TEXT and thing not in _NOT_BOXES | _PICTURES and data[10:12].strip(b"\0"):
                 marks.append(("text-boxes", *corner))
         return marks, links
+
+    def read_colours(self, sheet: Any) -> dict[tuple[int, int], str]:
+        """Return the painted cells at the top of a sheet, as colours.py keeps them."""
+        cells = (
+            (row, column) for row in range(min(sheet.nrows, ROWS)) for column in range(min(sheet.row_len(row), COLUMNS))
+        )
+        styles = {(row + 1, column): sheet.cell_xf_index(row, column) for row, column in cells} if self.fills else {}
+        return {place: self.fills[style] for place, style in styles.items() if style in self.fills}
 
     def read_cells(self, sheet: Any, numbers: list[int], columns: list[Any]) -> list[Mark]:
         """Return the marks of some rows that hold something."""

@@ -18,7 +18,7 @@ from itertools import compress, islice
 from tequio.kit.superscripts import apply_cell_font
 from tequio.tables.finding import MOST_EXAMPLES
 from tequio.tables.limits import Unreadable
-from tequio.tables.reading import archive, formats, skimming
+from tequio.tables.reading import archive, colours, formats, skimming
 from tequio.tables.reading.formats import Format
 from tequio.tables.reading.grid import MOST_SURVEYED, Grid, GridSeen, Tab, Top, narrow
 from tequio.tables.reading.links import Formula
@@ -57,6 +57,7 @@ class Xlsx:
         package.read(main, start=start)
         by_kind = {kind.rpartition("/")[2]: target for kind, target in relations.values()}
         self._fonts = CellFonts()
+        self._fills = colours.CellFills()
         self.styles = self._read_styles(by_kind.get("styles", ""))
         self._texts_part = by_kind.get("sharedStrings", "")
         self._texts: SharedTexts | None = None
@@ -73,6 +74,7 @@ class Xlsx:
 
         def start(name: str, attributes: dict[str, str]) -> None:
             self._fonts.start(name, attributes)
+            self._fills.start(name, attributes)
             number = read_whole(attributes.get("numFmtId"))
             if name in {"cellXfs", "cellStyleXfs", "dxfs"}:
                 inside[:] = [name]
@@ -116,7 +118,7 @@ class Xlsx:
     def _read_grid(self, chunks: Iterator[bytes], seen: GridSeen) -> Iterator[Stretch]:
         stored = Stored(seen, self.from_1904, self._shared_texts())
         reader = _Rows(self.styles, stored, seen, self.package.limits.most_cells, self._fonts.shifts)
-        reader.struck = self._fonts.struck
+        reader.struck, reader.fills = self._fonts.struck, self._fills.colours if seen.marks.is_kept else {}
         reader.marked = {*reader.shifts, *reader.struck, *(at for at, one in enumerate(self.styles) if one.hides_text)}
         pieces = skimming.skim(chunks, self.package.limits, "row", reader.count_ended, reader.take_many)
         for _piece in self.package.parse(pieces, start=reader.start, end=reader.end, text=reader.text, is_long=True):
@@ -152,6 +154,7 @@ class _Rows:
     learnt: int = 0
     struck: set[int] = field(default_factory=set)  # styles
     marked: set[int] = field(default_factory=set)  # styles whose cells are not skimmed
+    fills: dict[int, str] = field(default_factory=dict)  # by style
     is_hidden: bool = False
     formula: Formula = field(default_factory=Formula)
 
@@ -194,12 +197,13 @@ class _Rows:
             if reference is None or (place := self.columns.get(reference.rstrip("0123456789"))) is None:
                 place = self._place_of(reference or "")
             self.column = place
+            if self.fills and self.row <= colours.ROWS:
+                colour = self.fills.get(read_whole(self.cell.get("s")), "")
+                self.seen.marks.colours.paint(range(self.row, self.row + 1), range(place, place + 1), colour)
             if self.parts or self.is_formula:
                 self._keep_cell()
-        elif name == "v" or name == "t":
-            self.is_text = False
-        elif name == "f":
-            self.formula.is_open = False
+        elif name == "v" or name == "t" or name == "f":
+            self.is_text = self.formula.is_open = False
         elif name == "row":
             self._close_row()
         elif name == "rPh":
@@ -284,7 +288,7 @@ class _Rows:
         """Take whole rows at once, if all of them are written in the usual way."""
         if block.count("<row") * self.width * 2 > len(block):  # so few of the pattern's cells that it is the slower way
             return False
-        if self.seen.links.is_expected and self.formula.may_link(block):
+        if (self.fills and self.row < colours.ROWS) or (self.seen.links.is_expected and self.formula.may_link(block)):
             return False
         return self._take_same(block) or self._take_varied(block)
 

@@ -136,7 +136,8 @@ def write_xlsx(path: Path, book: Book) -> Path:
 
 def _ods_cell(cell: Cell, *, is_covered: bool) -> str:
     tag, text = "table:covered-table-cell" if is_covered else "table:table-cell", escape(str(cell.value or ""))
-    said = f'table:style-name="c{cell.style}" table:number-rows-spanned="{cell.down}" table:number-columns-spanned="{cell.across}"'
+    said = f'table:style-name="c{cell.style}" table:number-rows-spanned="{cell.down}"'
+    said += f' table:number-columns-spanned="{cell.across}"'
     if cell.way in {"formula", "uncalculated", "error", "linking"}:
         formula = f'HYPERLINK("{cell.link}";"{cell.value}")' if cell.way == "linking" else f"1*{text}"
         said += f" table:formula={quoteattr(f'of:={formula}')}"
@@ -161,7 +162,8 @@ def write_ods(path: Path, book: Book) -> Path:
         f'<number:number-style style:name="n{name}">{one[1]}</number:number-style>' for name, one in FORMATS.items()
     )
     styles += f'<style:style style:name="t" style:family="text">{struck}</style:style>' + "".join(
-        f'<style:style style:name="c{n}" style:family="table-cell" style:data-style-name="n{name}">{struck * is_struck}</style:style>'
+        f'<style:style style:name="c{n}" style:family="table-cell" style:data-style-name="n{name}">'
+        f"{struck * is_struck}</style:style>"
         for n, (name, is_struck) in enumerate(_STYLES)
     )
     rows = "".join(
@@ -184,7 +186,8 @@ def write_xml(path: Path, book: Book) -> Path:
     """Write SpreadsheetML, which has no text boxes."""
     covered, space = book.list_covered(), "urn:schemas-microsoft-com:office:spreadsheet"
     styles = "".join(
-        f'<Style ss:ID="s{n}"><Font ss:StrikeThrough="{is_struck:d}"/><NumberFormat ss:Format={quoteattr(FORMATS[name][0])}/></Style>'
+        f'<Style ss:ID="s{n}"><Font ss:StrikeThrough="{is_struck:d}"/>'
+        f"<NumberFormat ss:Format={quoteattr(FORMATS[name][0])}/></Style>"
         for n, (name, is_struck) in enumerate(_STYLES)
     )
     rows = "".join(f'<Column ss:Index="{c + 1}" ss:Hidden="1"/>' for c in sorted(book.hidden_columns))
@@ -196,7 +199,8 @@ def write_xml(path: Path, book: Book) -> Path:
             data = {"uncalculated": "", "error": '<Data ss:Type="Error">#N/A</Data>'}.get(
                 cell.way, f'<Data ss:Type="{kind}">{text}</Data>'
             )
-            said = f'ss:Index="{c + 1}" ss:StyleID="s{cell.style}" ss:MergeDown="{cell.down - 1}" ss:MergeAcross="{cell.across - 1}"'
+            said = f'ss:Index="{c + 1}" ss:StyleID="s{cell.style}"'
+            said += f' ss:MergeDown="{cell.down - 1}" ss:MergeAcross="{cell.across - 1}"'
             said += f" ss:HRef={quoteattr(cell.link)}" * bool(cell.link) + ' ss:Formula="=1"' * (
                 cell.way == "uncalculated"
             )
@@ -205,7 +209,8 @@ def write_xml(path: Path, book: Book) -> Path:
             )
         rows += "</Row>"
     path.write_text(
-        f'\n<?xml version="1.0" encoding="ISO-8859-1"?><Workbook xmlns="{space}" xmlns:ss="{space}"><Styles>{styles}</Styles>'
+        f'\n<?xml version="1.0" encoding="ISO-8859-1"?><Workbook xmlns="{space}" xmlns:ss="{space}">'
+        f"<Styles>{styles}</Styles>"
         f'<Worksheet ss:Name="Hoja"><Table>{rows}</Table></Worksheet></Workbook>',
         encoding="latin-1",
     )

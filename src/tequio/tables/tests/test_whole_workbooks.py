@@ -12,14 +12,15 @@ import pytest
 
 from tequio.tables.reading import layout, package, workbook
 from tequio.tables.reading.tests.test_skimming import carefully, outcome
-from tequio.tables.tests.features import Book, Cell, write_html, write_ods, write_xlsx, write_xml
 from tequio.tables.tests.brought import Brought, bring
+from tequio.tables.tests.features import Book, Cell, write_html, write_ods, write_xlsx, write_xml
 from tests.chance import dice
 
 HEADER = ["Obra", "Colonia", "Monto", "Piezas", "Contrato"]
 WORK, PLACE, AMOUNT, PIECES, CONTRACT = range(5)
 SECRET = "Lo pidió la señora del fondo"
 PLAIN = ["link", "own-link", "inner-link", "struck", "hidden-row", "hidden-column", "label", "amount", "wide", "title"]
+PLAIN += ["outside"]
 CELLS = [*PLAIN, "comment", "format", "money", "formula", "uncalculated", "error"]
 WRITERS: dict[str, tuple[Callable[[Path, Book], Path], list[str]]] = {
     "xlsx": (write_xlsx, [*CELLS, "box", "linking", "under"]),
@@ -83,6 +84,9 @@ class Case:
         if feature == "hidden-row":
             self.book.hidden_rows.add(number - 1)
             return "hidden-rows"
+        if feature == "outside":
+            row += [Cell(None), Cell(None), Cell(500)]
+            return "cells-outside"
         if feature == "format":
             row[AMOUNT].shown = self.chance.choice(["scaled", "hidden", "signed", "words"])
             return f"{row[AMOUNT].shown}-by-format"

@@ -16,7 +16,11 @@ from tequio.tables.reading.sniffing import Kind, kind_of
 from tequio.tables.reading.tests.makers import said, whole
 from tests.chance import dice
 
-HEAD, FIRST, SECOND = "<tr><th>Obra</th><th>Año</th></tr>", "<tr><td>Peña</td><td>12</td></tr>", "<tr><td>Río</td><td>7</td></tr>"
+HEAD, FIRST, SECOND = (
+    "<tr><th>Obra</th><th>Año</th></tr>",
+    "<tr><td>Peña</td><td>12</td></tr>",
+    "<tr><td>Río</td><td>7</td></tr>",
+)
 TABLE = f"<table>{HEAD}{FIRST}{SECOND}</table>"
 ROWS = [["Peña", "12"], ["Río", "7"]]
 MENU = "<table><tr><td><a href=/>Inicio</a><td>Trámites</table>"
@@ -55,6 +59,7 @@ PAGES = {
     "titled": f"Reporte de obras, 2024<br>{TABLE}<p>Portal de obras",
     "styled": f"<style>td {{mso-number-format:'\\@'}}</style><div><h1>Obras</h1>{TABLE}</div>",
     "nested": f"<table><tr><td colspan=2>{MENU}<tr><td>Menú<td><table><tr><td>{TABLE}</table></table>",
+    "below-menu": MENU + TABLE.replace("th>", "td>"),
     "header-apart": f"<div><table>{HEAD}</table></div><div><table>{FIRST}{SECOND}</table></div>",
     "row-by-row": "".join(f"<table>{row}</table>" for row in (HEAD, FIRST, SECOND)),
     "cell-in-table": TABLE.replace("Río", "<table><tr><td>Río</td></tr></table>"),
@@ -127,7 +132,10 @@ def test_markup_in_a_cell_makes_no_page_of_a_csv(tmp_path: Path, text: str) -> N
         ("<table>" + "<tr><td colspan=1000 rowspan=60000>a<td>b" * 9, "too-big"),
         ("<table><tr><td>" * 60, "too-big"),
         (TABLE.replace("Río", "a" * 3000), "cell-too-long"),
-        ('<!DOCTYPE a [<!ENTITY b "c">]><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet"/>', "xml-entities"),
+        (
+            '<!DOCTYPE a [<!ENTITY b "c">]><Workbook xmlns="urn:schemas-microsoft-com:office:spreadsheet"/>',
+            "xml-entities",
+        ),
     ],
     ids=["spans", "depth", "cell", "entities"],
 )
@@ -141,11 +149,40 @@ def test_a_page_stays_within_the_limits(tmp_path: Path, page: str, code: str) ->
 @pytest.mark.parametrize("times", [60, pytest.param(5000, marks=pytest.mark.soak)])
 def test_any_tags_give_a_table_without_markup_or_a_refusal(tmp_path: Path, times: int) -> None:
     chance = dice(66)
-    tags = ["table", "tr", "tr", "td", "td", "td", "th", "tbody", "col", "sup", "a", "s", "p", "caption", "img", "option"]
-    more = ["", "", "", " colspan=2", " rowspan=3", " colspan=x", " href=h", " hidden", " x:num=1E999999999999999999999", "/"]
+    tags = [
+        "table",
+        "tr",
+        "tr",
+        "td",
+        "td",
+        "td",
+        "th",
+        "tbody",
+        "col",
+        "sup",
+        "a",
+        "s",
+        "p",
+        "caption",
+        "img",
+        "option",
+    ]
+    more = [
+        "",
+        "",
+        "",
+        " colspan=2",
+        " rowspan=3",
+        " colspan=x",
+        " href=h",
+        " hidden",
+        " x:num=1E999999999999999999999",
+        "/",
+    ]
     for _each in range(times):
         page = "".join(
-            f"<{chance.choice(['', '', '', '/'])}{chance.choice(tags)}{chance.choice(more)}>{chance.choice(['', 'a', '1'])}"
+            f"<{chance.choice(['', '', '', '/'])}{chance.choice(tags)}{chance.choice(more)}>"
+            + chance.choice(["", "a", "1"])
             for _tag in range(chance.randrange(60))
         )
         try:
