@@ -123,12 +123,12 @@ def write_xlsx(path: Path, book: Book) -> Path:
     spaces = f'xmlns="{MAIN}" xmlns:r="{OFFICE}"'
     return package_of(path, {
         "xl/workbook.xml": f'<workbook {spaces}><sheets><sheet name="Hoja" r:id="r0"/></sheets></workbook>',
-        "xl/_rels/workbook.xml.rels": _relate(("worksheet", "s/1.xml"), ("sharedStrings", "t.xml"), ("styles", "f.xml")),
+        "xl/_rels/workbook.xml.rels": _relate(("worksheet", "s/1.xml"), ("sharedStrings", "t"), ("styles", "f")),
         "xl/s/1.xml": f"<worksheet {spaces}><cols>{columns}</cols><sheetData>{rows}</sheetData>"
         f"<mergeCells>{merged}</mergeCells><hyperlinks>{links}</hyperlinks></worksheet>",
         "xl/s/_rels/1.xml.rels": _relate(*related),
-        "xl/t.xml": f"<sst>{''.join(texts)}</sst>",
-        "xl/f.xml": f"<styleSheet><numFmts>{codes}</numFmts>{fonts}<cellXfs>{styles}</cellXfs></styleSheet>",
+        "xl/t": f"<sst>{''.join(texts)}</sst>",
+        "xl/f": f"<styleSheet><numFmts>{codes}</numFmts>{fonts}<cellXfs>{styles}</cellXfs></styleSheet>",
         "xl/comments.xml": f"<comments>{comments}</comments>",
         "xl/drawing.xml": f"<wsDr>{boxes}</wsDr>",
     })  # fmt: skip
