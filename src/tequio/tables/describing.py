@@ -10,6 +10,7 @@ from typing import Any
 from tequio.tables import engine
 from tequio.tables.checked import Held
 from tequio.tables.kinds.reading import Kind, Order, Reading
+from tequio.tables.kinds.signs import MILLIONS, MINUS
 from tequio.tables.kinds.values import NotAValue, value_of
 from tequio.tables.kinds.words import fold_text
 from tequio.tables.profiling import Column
@@ -65,7 +66,8 @@ def _describe_column(held: Held, column: Column) -> dict[str, Any]:
     if reading.pattern:
         field |= {"unit": reading.unit} if reading.unit else {}
         cells = _sample_shapes(held, column)
-        if len(cells) < 2 * _MOST_SHAPES and _read_cells(cells, reading) == _read_cells(cells, understood):
+        is_usual = not reading.is_tidied and not set(reading.signs) & set(MINUS + MILLIONS)
+        if is_usual and len(cells) < 2 * _MOST_SHAPES and _read_cells(cells, reading) == _read_cells(cells, understood):
             return field  # the standard's words are enough
     return field | ({"tequio": beyond} if beyond else {})
 

@@ -127,7 +127,19 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
             found += asking.remark(name, Remark("digits-lost", SHORTENED))
     for name, beside in product(dated, besides):
         found += weekdays.find_changed(table, language, name, beside, list(besides[beside]))
-    return [*found, *_find_currencies(columns, guessing.guesses)]
+    return [*found, *_find_commas(guessing.guesses), *_find_currencies(columns, guessing.guesses)]
+
+
+def _find_commas(guesses: Mapping[str, Guess]) -> Iterator[Finding]:
+    """Say which columns were read with a comma before decimals in a table that writes a point: 1,2 may be a list."""
+    if any(one.shows.decimal == "." for one in guesses.values()):
+        says = _(
+            "Column “%(column)s”: its commas were read as decimal points (1,2 as 1.2), though other columns write a "
+            "point. If they part a list, write a semicolon in their place."
+        )
+        for name, one in guesses.items():
+            if one.shows.decimal == "," and not one.reading.group:
+                yield warning("decimal-commas", says, column=name).as_loss()
 
 
 def _find_currencies(columns: Sequence[Column], guesses: Mapping[str, Guess]) -> Iterator[Finding]:
@@ -166,7 +178,9 @@ class _Asking:
     def remark(self, column: str, remark: Remark) -> Iterator[Finding]:
         """Say a remark; nothing, if it is of cells and there are none."""
         code, said = remark.code, remark.said
-        if code in _NOTES:
+        if code == "numbers-among-text" and Name.from_header(column).is_amount:  # it has no sum
+            yield warning(code, _NOTES[code], column=column)
+        elif code in _NOTES:
             yield note(code, _NOTES[code], column=column)
         elif code in _WARNINGS:
             count, at = self._find(column, self._matches(column, remark)) if remark.pattern else (1, [])

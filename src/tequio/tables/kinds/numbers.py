@@ -25,7 +25,7 @@ _MARKS: tuple[Marks, ...] = (
 )
 _EXPONENT = re.compile(r"[eE][-+]?[0-9]+")
 _EITHER = re.compile(r"9{1,3}([.,])999")
-_CREDIT = re.compile(r"[ $]*[09][09.,]* ?(CR|DR|DB|Cr|Dr|cr)\.? *")
+_CREDIT = re.compile(r"(.*?) ?(?:CR|DR|DB|Cr|Dr|cr)\.? *")
 _SIGN = f"[{signs.MINUS}+()]"
 _SLIPS, _SLIPPED = 3, 0.03  # different cells, and their share: fewer may be slips of the finger
 _MOSTLY = 0.6  # of a column of text: so many numbers in it are worth a word
@@ -73,7 +73,9 @@ def guess_number(written: Written, parts: Parts, name: Name, habits: Habits, lea
 
 def _has_unclear_signs(written: Written, parts: Parts, name: Name) -> bool:
     """Tell whether numbers have what may or may not be a minus: CR; or 5- and (1) where nothing speaks of accounts."""
-    credits = [shape for shape in written.shapes if _CREDIT.fullmatch(shape)]
+    credits = [
+        shape for shape in written.shapes if (found := _CREDIT.fullmatch(shape)) and signs.split_number(found[1])
+    ]
     if written.count([*parts, *credits]) < _MOSTLY * written.count() or name.is_label:
         return False
     if credits:
@@ -206,6 +208,9 @@ def _with_pattern(reading: Reading, written: Written, parts: Parts, scales: set[
     """Add the pattern of the cells that can change nothing of this guess, and the signs to take out of them."""
     point, group = escape(reading.decimal), escape(reading.group)
     number = "(0|[1-9][0-9]{0,14}" + (f"|[1-9][0-9]{{0,2}}({group}[0-9]{{3}}){{1,4}})" if group else ")")
+    millions = {mark for digits, _around in parts.values() for mark in signs.MILLIONS if mark in digits} - {group}
+    if millions:
+        number = f"({number}|[1-9][0-9]{{0,2}}(,[0-9]{{3}})?[{''.join(sorted(millions))}][0-9]{{3}},[0-9]{{3}})"
     if reading.scale:
         after = "[0-9]{1,22}" if reading.scale > _FIXED else f"[0-9]{{{min(scales - {0})},{reading.scale}}}"
         if codes.may_be_numbering(parts) and not any(re.search(r"\.(0|\d0)", one) for one in written.cells(parts)):
@@ -225,5 +230,5 @@ def _with_pattern(reading: Reading, written: Written, parts: Parts, scales: set[
     pattern = "|".join(f"({'|'.join(sorted(befores))}){number}{escape(after)}" for after, befores in ways.items())
     pieces = {piece for one in arounds for piece in re.split(_SIGN, f"{one.before}-{one.after}") if piece}
     pieces |= {sign for one in arounds for sign in f"{signs.MINUS[1:]}()" if sign in one.before + one.after}
-    pieces |= {"-" for one in arounds if re.search(f"[{signs.MINUS}+]", one.after)}
+    pieces |= millions | {"-" for one in arounds if re.search(f"[{signs.MINUS}+]", one.after)}
     return replace(reading, pattern=f"{pattern}|0", signs=tuple(sorted(pieces, key=lambda one: (-len(one), one))))

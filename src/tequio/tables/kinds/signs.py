@@ -11,6 +11,7 @@ from tequio.tables.kinds.words import fold_text
 
 PERCENT, PESO, DOLLAR = "%", "$", "USD"
 HOME = "MXN"
+MILLIONS = "'´’"  # as in 1'250,000
 MINUS = "-−‐‑‒–—﹣－"  # the hyphen first, for a class of characters
 _PESOS = ("MXN", "ARS", "CLP", "COP", "CUP", "DOP", "UYU")
 _CODES = (*_PESOS, "BOB", "CRC", "EUR", "GTQ", "HNL", "NIO", "PAB", "PEN", "PYG", "USD", "VES", "XAF")
@@ -38,11 +39,10 @@ _UNITS = {
     "%": PERCENT,
 }
 _LETTERS = ("q", "q.", "l", "l.")  # “Q1” is a quarter, “5 L” are litres
-_PARTS = re.compile(r"([^0-9]*?)([.,]?[0-9](?:[0-9.,' \u00a0\u202f]*[0-9])?(?:[eE][-+]?[0-9]{1,3})?)([^0-9]*)")
+_PARTS = re.compile(r"([^0-9]*?)([.,]?[0-9](?:[0-9.,'´’ \u00a0\u202f]*[0-9])?(?:[eE][-+]?[0-9]{1,3})?)([^0-9]*)")
 _BEFORE = re.compile(rf"\s*([{MINUS}+(]?)\s*([^{MINUS}+(\s]*)\s*(\$?)\s*([{MINUS}+(]?)\s*")
 _AFTER = re.compile(rf"\s*([{MINUS}+)]?)\s*([^{MINUS}+)\s]*)\s*([{MINUS}+)]?)\s*")
 _NOUGHT = re.compile(rf"\s*(?:(?:MX|US)?\$|€)\s*[{MINUS}]{{1,2}}\s*|\s*[{MINUS}]\s*€\s*")
-_MILLIONS = re.compile(r"(?<=[0-9])['´’](?=[0-9]{3},[0-9]{3})")
 
 
 @dataclass(frozen=True, slots=True)
@@ -57,8 +57,8 @@ class Around:
 
 
 def spell_amount(text: str) -> str:
-    """Return an amount as others write it: “$ -” is the zero of accountants, and 1'250,000 has millions."""
-    return re.sub(rf"[{MINUS}]+", "0", text) if _NOUGHT.fullmatch(text) else _MILLIONS.sub(",", text)
+    """Return an amount as others write it: “$ -” is the zero of accountants."""
+    return re.sub(rf"[{MINUS}]+", "0", text) if _NOUGHT.fullmatch(text) else text
 
 
 def split_number(text: str) -> tuple[str, Around] | None:

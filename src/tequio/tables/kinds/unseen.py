@@ -18,7 +18,7 @@ _DIRECTIONS = "\u061c\u200e\u200f\u202a\u202b\u202c\u202d\u2066\u2067\u2068\u206
 WITHOUT_WIDTH = f"{SOFT_HYPHEN}\u180e\u200b\u200c\u200d\u2060\ufeff{_DIRECTIONS}"
 UNSEEN = f"[{SPACES}{WITHOUT_WIDTH}]"
 # The apostrophe by which a spreadsheet is told that a code or a number is text. Python, RE2 and Java read it alike.
-MARKED = "'[-+$(A-Z./]*[0-9][^']*"
+MARKED = "'[-−–+$€(A-Z./]*(?: [-(]?)?[0-9][^']*"
 _MARKED = re.compile(MARKED)
 _PLAIN = str.maketrans(SPACES, " " * len(SPACES), WITHOUT_WIDTH)
 _TWINS = str.maketrans(

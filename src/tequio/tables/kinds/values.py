@@ -7,7 +7,7 @@ from datetime import date, datetime, time, timedelta
 from decimal import Decimal
 
 from tequio.tables.kinds.reading import MOST_DIGITS, SHORTENED, WRAPPED, Kind, Order, Reading
-from tequio.tables.kinds.signs import one_unit, spell_amount, split_number
+from tequio.tables.kinds.signs import MILLIONS, one_unit, spell_amount, split_number
 from tequio.tables.kinds.unseen import tidy_cell
 from tequio.tables.kinds.words import MONTHS, WEEKDAYS, fold_text
 
@@ -15,6 +15,7 @@ Value = str | int | Decimal | date | datetime | bool | None
 
 _SIGNS = re.compile(r"\$|€|%|\b(?:mxn|m\.?n\.?|usd|pesos)(?=\W|\d|\Z)|\s", re.IGNORECASE)
 _BARE = re.compile(r"[-+]?(?:\d+(?:\.\d*)?|\.\d+)")
+_MILLIONS = re.compile(rf"[{MILLIONS}](?=[0-9]{{3}},[0-9]{{3}}\Z)")
 _POWER = re.compile(r"[eE]([-+]?)[0-9]{1,3}\Z")
 PIVOT = 50  # years of two digits from here on are of the last century
 _CLOCK = re.compile(
@@ -94,6 +95,7 @@ def digits_of(text: str, decimal: str, group: str) -> Decimal:
     power = _POWER.search(text)
     whole, mark, after = text[: power.start() if power else None].partition(decimal)
     if group and group in whole:
+        whole = _MILLIONS.sub(",", whole) if group == "," else whole
         first, *threes = whole.lstrip("+-").split(group)
         if not 1 <= len(first) <= 3 or first == "0" or any(len(three) != 3 for three in threes):
             raise NotAValue(text)

@@ -351,7 +351,8 @@ class _Careful:
         return first.rstrip("\r\n").split(self.dialect.delimiter)
 
     def _new_reader(self) -> Iterator[list[str]]:
-        return csv.reader(self.lines, strict=True, **self.dialect.options())  # type: ignore[arg-type]
+        lines = map(self.dialect.keep_backslashes, self.lines) if self.dialect.escape == "\\" else self.lines
+        return csv.reader(lines, strict=True, **self.dialect.options())  # type: ignore[arg-type]
 
 
 class _Lines:

@@ -48,6 +48,11 @@ class Dialect:
         """Tell whether nothing parts the cells of a line."""
         return self.delimiter == _NONE
 
+    def keep_backslashes(self, line: str) -> str:
+        """Return a line in which a backslash that escapes nothing (C:\\datos) is itself escaped."""
+        escaped = f"\\\r\n{self.quote}{self.delimiter}"
+        return re.sub(r"(?s)\\(.)", lambda found: found[0] if found[1] in escaped else f"\\{found[0]}", line)
+
     def options(self) -> dict[str, object]:
         """Return it as the csv module takes it."""
         return {

@@ -29,7 +29,7 @@ from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Example, Finding, Severity, note, warning
 from tequio.tables.mexico.names import is_name
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
-from tequio.tables.reading.comments import is_comment, is_remark, uncomment_name
+from tequio.tables.reading.comments import is_comment, is_remark, is_sentence, uncomment_name
 from tequio.tables.reading.ending import TAIL, Tail, in_tens, tail, tail_findings, without_tail
 from tequio.tables.reading.likeness import (
     NEAR,
@@ -204,8 +204,7 @@ def _skip_numbers(rows: Sequence[Cells], wide: Sequence[int]) -> int:
 def _is_short_header(row: Cells, first: Cells, below: Sequence[Cells]) -> bool:
     """Say whether a line of a few names heads rows of words alone; a title with commas has spaces after them."""
     is_names = 1 < len(row) == len(where_filled(row)) < len(first) and could_name(row) and not is_comment(row)
-    is_sentence = any(cell and (cell.startswith(" ") or ":" in cell) for cell in row)
-    return is_names and not is_sentence and not named_columns(first, below)
+    return is_names and not is_sentence(row) and not named_columns(first, below)
 
 
 def _is_label(row: Cells) -> bool:

@@ -28,6 +28,7 @@ class Writer:
 
     def _amounts(self) -> tuple[str, list[Cell]]:
         pick, scale = self.chance.choice, self.chance.choice([0, 0, 1, 2, 2, 2, 3, 4, 17])
+        scale -= scale == 3 and self.decimal == ","  # where nothing shows otherwise, $1,250 has thousands
         group = pick(["", "", "," if self.decimal == "." else ".", " ", "\u00a0", "\u202f", "\u2009"])
         unit = pick(["{}"] * 6 + ["${}", "$ {}", "{} MXN", "$ {} M.N.", "{} €", "{}%"])
         minus = pick(["-U"] * 3 + ["U-", "U -", "−U", "–U", "(U)", "-N", "N-", "(N)", "U CR"])

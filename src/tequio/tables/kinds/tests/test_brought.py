@@ -236,6 +236,7 @@ def test_one_cell_outside_the_sample_is_judged_with_its_column() -> None:
     assert found.cells("hecho")[FAR] == "Parcial"
     assert graves(found) == {
         ("corto", "digits-lost"),
+        ("coma", "decimal-commas"),
         ("divisa", "mixed-currencies"),
         ("parte", "mixed-scales"),
         ("iso", "ambiguous-order"),

@@ -20,8 +20,8 @@ from tests.chance import dice
 pytestmark = pytest.mark.slow
 
 # Only these excuse a value that is another. A cell that is gone must be counted or named.
-OTHERWISE = {"ambiguous-marks", "ambiguous-order"}
-UNREAD = {"not-a-value", "spreadsheet-errors"}
+OTHERWISE = {"ambiguous-marks", "ambiguous-order", "decimal-commas"}
+UNREAD = "not-a-value"
 
 
 def visible(text: str) -> str:
@@ -34,8 +34,9 @@ def find_faults(cells: Sequence[Cell], kind: str, written: Sequence[str], said: 
     if kind == "string":
         return [f"{cell!r} became {now!r}" for (cell, _meant), now in pairs if visible(now) != visible(cell)]
     named = " ".join(str(one.values.get("words", "")) for one in said)
+    named += " #REF!" * any(one.code == "spreadsheet-errors" for one in said)
     gone = [cell for (cell, _meant), now in pairs if not now and visible(cell) not in visible(named)]
-    counted = sum(one.count for one in said if one.code in UNREAD)
+    counted = sum(one.count for one in said if one.code == UNREAD)
     faults = [f"{gone!r} are gone, and {counted} were told"] if len(gone) != counted else []
     if any(one.code in OTHERWISE and one.severity is not Severity.NOTE for one in said):
         return faults
@@ -64,7 +65,7 @@ def try_table(chance: Random, rows: int, width: int) -> tuple[list[str], int]:
     for name, cells in columns.items():
         said = [one for one in found.findings if name in one.column.split(", ")]
         faults += [f"{name}: {one}" for one in find_faults(cells, found.kinds[name], found.cells(name), said)]
-        typed += found.kinds[name] != "string" and not any(one.code in OTHERWISE | UNREAD for one in said)
+        typed += found.kinds[name] != "string" and not any(one.code in {*OTHERWISE, UNREAD} for one in said)
     return faults, typed
 
 

@@ -20,6 +20,7 @@ from tequio.tables.reports import differing
 from tequio.tables.rules import schema
 from tequio.tables.rules.duck import DuckDB
 from tequio.tables.rules.language import tidy_sql
+from tequio.tables.tests.brought import bring
 from tests.chance import dice
 
 MEMORY = duckdb.connect()
@@ -37,6 +38,19 @@ def test_python_and_sql_read_a_debt_alike(cell: str) -> None:
     (in_sql,) = MEMORY.execute(f"SELECT {DuckDB({'a': reading}).value('a')} FROM (SELECT ? AS a)", [cell]).fetchall()
 
     assert (value_of(cell, reading), in_sql) == (Decimal(-1000), (-1000.0,))
+
+
+def test_python_and_sql_read_the_apostrophe_of_millions_alike() -> None:
+    cells = ["1'250,000.50", "1,001´250,000", "7.25"]
+    reading = guess(cells).reading
+
+    in_sql = MEMORY.execute(f"SELECT {DuckDB({'a': reading}).value('a')} FROM (SELECT unnest(?) AS a)", [cells])
+
+    assert (
+        [one for (one,) in in_sql.fetchall()]
+        == [value_of(one, reading) for one in cells]
+        == [1_250_000.5, 1_001_250_000, 7.25]
+    )
 
 
 def test_python_and_sql_tidy_a_cell_alike() -> None:
@@ -93,7 +107,8 @@ def test_what_was_mended_or_left_open_is_told() -> None:
             "saldo": ["1,000.00 CR", "250.00", "3.00", "4.00"],
             "casos": ["(1)", "250", "3", "4"],
             "copiado": ["\u00ad30.5", "2.5", "3.5", "4.5"],
-            "kilos": ["3.250", "120", "2.125", "7"],
+            "ods": ["1,2", "3", "5,16", "4"],
+            "gasto": ["5.50", "por definir", "7.25", "8.00"],
             "cp": ["'01000", "'6700", "'64000", "'44100"],
             "muerte": ["9999-99-99", "2020-05-01", "9999-99-99", "9999-99-99"],
             "alta": ["00/00/0000", "13/05/2020\u200e", "  /  /    ", "00/01/1900"],
@@ -107,7 +122,8 @@ def test_what_was_mended_or_left_open_is_told() -> None:
         ("saldo", "unclear-signs"),
         ("casos", "unclear-signs"),
         ("copiado", "soft-hyphens"),
-        ("kilos", "ambiguous-marks"),
+        ("ods", "decimal-commas"),
+        ("gasto", "numbers-among-text"),
         ("cp", "zeros-lost"),
         ("alta", "placeholder-dates"),
         ("alta", "missing-words-merged"),
@@ -119,6 +135,18 @@ def test_what_was_mended_or_left_open_is_told() -> None:
     assert (found.cells("muerte"), found.cells("alta")) == (["", "2020-05-01", "", ""], ["", "2020-05-13", "", ""])
     assert [at.row for at in found.said("placeholder-dates")[1].examples] == [2, 4]
     assert "una letra cirílica (U+0435)" in found.said("written-several-ways")[0].say(spoken("es"))
+
+
+@pytest.mark.slow
+def test_a_point_is_doubted_as_thousands_where_the_table_writes_it_before_decimals() -> None:
+    assert losses(brought({"kilos": ["3.250", "120"], "talla": ["1.5", "2"]})) == {("kilos", "ambiguous-marks")}
+
+
+@pytest.mark.slow
+def test_a_backslash_that_escapes_nothing_stays() -> None:
+    found = bring('nota,ruta\n"dijo \\"sí\\" ya",C:\\datos\n"a\\\\b",\\N\n')
+
+    assert found.rows == [['dijo "sí" ya', "C:\\datos"], ["a\\b", ""]]
 
 
 @pytest.mark.slow
@@ -140,6 +168,7 @@ def test_one_hidden_character_far_down_is_found() -> None:
         ("# colonia", "Centro", "colonia"),
         ("# ejercicio", "2024", "ejercicio"),
         ("# Censo¶# lote", "7", "lote"),
+        ("# Fuente: SHCP, 2024, mayo¶# Nota¶# clave", "A", "clave"),
         ("#", "1", "#"),
         ("# de contrato", "A-1", "# de contrato"),
         ("# Censo¶# DE CONTRATO", "A-1", "# DE CONTRATO"),
