@@ -7,6 +7,7 @@ from datetime import date
 from typing import Any
 
 from django import forms
+from django.db.models import QuerySet
 from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.models import Dataset, Rules
@@ -43,6 +44,11 @@ def _ask_line(label: Any, help_text: Any, *, required: bool = False, **attrs: st
 def _ask_text(label: Any, help_text: Any, *, required: bool = False, rows: int = 2) -> forms.CharField:
     widget = forms.Textarea(attrs={"rows": rows})
     return forms.CharField(label=label, help_text=help_text, max_length=_LONGEST_TEXT, required=required, widget=widget)
+
+
+def list_institutions(jurisdiction: Jurisdiction, chosen: int | None = None) -> QuerySet[Institution]:
+    """Return the institutions that can publish a dataset in a place; the `chosen` one also if it has ended."""
+    return Institution.objects.with_unlisted().existing(chosen).filter(jurisdiction=jurisdiction, merged_into=None)
 
 
 class DatasetForm(RefusableForm):
@@ -108,17 +114,13 @@ class DatasetForm(RefusableForm):
         dataset: Dataset | None = None,
         initial: dict[str, Any] | None = None,
     ) -> None:
-        super().__init__(data, initial=self.initial_of(dataset) if dataset else initial)
+        super().__init__(data, initial=(self.initial_of(dataset) if dataset else {}) | (initial or {}))
         self.own = institution
         self.fields["sex_plan"].is_needed = True  # type: ignore[attr-defined]
         if institution:
             del self.fields["institution"]
         else:
-            found = (
-                Institution.objects.with_unlisted()
-                .existing(self.initial.get("institution"))
-                .filter(jurisdiction=jurisdiction, merged_into=None)
-            )
+            found = list_institutions(jurisdiction, self.initial.get("institution"))
             self.fields["institution"].queryset = found  # type: ignore[attr-defined]
         if dataset:
             self.fields["revision"] = forms.IntegerField(widget=forms.HiddenInput, initial=dataset.revision)

@@ -180,3 +180,12 @@ def test_a_liaison_chooses_one_way_for_the_whole_table(world: Any, visit: Visit)
         check_here(upload, AT)
 
     page.get_by_text("Publicar esta versión").first.wait_for()
+
+
+def test_one_button_leaves_out_what_nobody_decided_on_and_keeps_the_rest(world: Any) -> None:
+    upload = check(world, write_payroll(CURP=make_curp, Celular=a_telephone))
+    assert 'name="drops_rest"' in read_page(world, upload)
+
+    upload = answer(world, upload, names_officials="on", drops_rest="1")
+
+    assert [one.name for one in upload.version.columns.all()][2:] == ["Segundo apellido", "Cargo", "Sueldo"]

@@ -2,15 +2,16 @@
 
 from __future__ import annotations
 
-from django.urls import URLPattern
+from django.urls import URLPattern, re_path
 
 from tequio.catalogue.uploads.views import checking, pieces, receiving
-from tequio.catalogue.views.asked import route_dataset
+from tequio.catalogue.views.asked import PLACE, route_dataset
 from tequio.kit.ids import PUBLIC_ID
 
 _ONE = rf"archivos/(?P<upload_id>{PUBLIC_ID})/"
 
 urlpatterns: list[URLPattern] = [
+    re_path(rf"{PLACE}/nuevo/archivo/$", receiving.begin_dataset, name="begin"),
     route_dataset(receiving.bring, "bring", "subir/"),
     route_dataset(receiving.give_up, "give_up_transfer", rf"subir/(?P<transfer_id>{PUBLIC_ID})/cancelar/"),
     route_dataset(pieces.put_file, "put_file", r"archivo/(?P<name>[^/]+)"),

@@ -72,7 +72,7 @@ ADVICE = {
         "Unmerge those cells and write each one's share in it. If the figure is a code or a year, repeat it in each."
     ),
     "sheets-not-read": _CHOOSE_SHEET,
-    "table-goes-on": _CHOOSE_SHEET,
+    "table-goes-on": _("Join the sheets with the button above, or choose the one that you want to publish."),
     "other-tables-in-zip": _("Upload the table that you want by itself, outside the zip."),
 }
 

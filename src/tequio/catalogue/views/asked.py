@@ -12,7 +12,9 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.models import Dataset, Version
 from tequio.catalogue.queries.datasets import datasets_for, public_versions, require_rows
 from tequio.kit.ids import PUBLIC_ID
-from tequio.people.queries import Request
+from tequio.people.models import Institution
+from tequio.people.policies import coordinates
+from tequio.people.queries import Officer, Request
 from tequio.web.ways import Link
 
 PLACE = r"^(?P<jurisdiction>[-\w]+)/datos"
@@ -54,3 +56,10 @@ def link_catalogue(request: Request) -> Link:
 def link_thing(thing: Dataset | Version) -> Link:
     """Return the way back to a dataset or a version."""
     return Link(thing, thing.get_absolute_url())
+
+
+def find_own(request: Request) -> Institution | None:
+    """Return the one institution for which whoever asks describes datasets; the coordination chooses."""
+    if isinstance(request.actor, Officer) and not coordinates(request.actor, request.jurisdiction):
+        return request.actor.office.institution
+    return None

@@ -19,13 +19,11 @@ from tequio.catalogue.models import Dataset, Series, Version
 from tequio.catalogue.policies import datasets as policies
 from tequio.catalogue.queries import texts
 from tequio.catalogue.queries.datasets import datasets_for, rules_of
-from tequio.catalogue.views.asked import find_dataset, find_version, link_catalogue, link_thing
+from tequio.catalogue.views.asked import find_dataset, find_own, find_version, link_catalogue, link_thing
 from tequio.catalogue.vocab import Standing
 from tequio.kit.clock import now
 from tequio.kit.policy import require
-from tequio.people.models import Institution
-from tequio.people.policies import coordinates
-from tequio.people.queries import Officer, Request
+from tequio.people.queries import Request
 from tequio.web.downloads import answer_file
 from tequio.web.forms import WithdrawalForm, posted
 from tequio.web.page import page
@@ -42,7 +40,7 @@ def draft_dataset(request: Request) -> HttpResponse:
     place = request.jurisdiction
     require(policies.can_draft_datasets(request.actor, place))
     like = DatasetForm.initial_of(find_dataset(request, request.GET["como"])) if "como" in request.GET else None
-    form = DatasetForm(posted(request), jurisdiction=place, institution=_find_own(request), initial=like)
+    form = DatasetForm(posted(request), jurisdiction=place, institution=find_own(request), initial=like)
     if form.is_valid():
         with form.showing_refusals():
             dataset = actions.draft_dataset(**form.arguments, actor=request.actor, at=now())
@@ -57,7 +55,7 @@ def change_dataset(request: Request, public_id: str) -> HttpResponse:
     dataset = find_dataset(request, public_id)
     require(policies.can_change_dataset(request.actor, dataset))
     form = DatasetForm(
-        posted(request), jurisdiction=request.jurisdiction, institution=_find_own(request), dataset=dataset
+        posted(request), jurisdiction=request.jurisdiction, institution=find_own(request), dataset=dataset
     )
     if form.is_valid():
         with form.showing_refusals():
@@ -143,13 +141,6 @@ def _list_warnings(version: Version) -> list[Link]:
         Link(follows, ""),
         Link(_("Its files stay on the server. If they hold personal data, erase them instead."), erase),
     ]
-
-
-def _find_own(request: Request) -> Institution | None:
-    """Return the one institution for which whoever asks describes datasets; the coordination chooses."""
-    if isinstance(request.actor, Officer) and not coordinates(request.actor, request.jurisdiction):
-        return request.actor.office.institution
-    return None
 
 
 def _show_form(request: Request, form: DatasetForm, *, title: str, dataset: Dataset | None = None) -> HttpResponse:

@@ -49,9 +49,12 @@ def read_catalogues(book: Book, tab: Tab, sheet: Sheet, head: sipot.Head) -> dic
     ]
     if not places:
         return {}
-    owner = child[1] if (child := sipot.CHILD_SHEET.fullmatch(tab.name)) else None
-    named = ((one, sipot.CATALOGUE_SHEET.fullmatch(one.name)) for one in book.tabs)
-    own = {int(name[1]): one for one, name in named if name and name[2] == owner}
+    child = sipot.CHILD_SHEET.fullmatch(tab.name)
+    called = (
+        rf"hidden_?(\d{{1,4}})_tabla[_ ]?{child[1]}|hidden_tabla_{child[1]}(\d\d?)" if child else r"hidden_?(\d{1,4})"
+    )
+    named = ((one, re.fullmatch(called, one.name, re.IGNORECASE)) for one in book.tabs)
+    own = {int(name[1] or name[2]): one for one, name in named if name}
     lists = dict(zip(places, map(own.get, sorted(own)), strict=True)) if len(own) == len(places) else {}
     validated = _find_validated(book.reader, tab, list(own.values())) if isinstance(book.reader, Xlsx) and own else {}
     lists |= {at: validated[head.fields[at].column] for at in places if head.fields[at].column in validated}

@@ -83,12 +83,22 @@ class Child:
         self.start = self.size = 0
         self.rows: dict[str, list[bytes]] = {}  # packed, for there may be a million
         self.named: set[str] = set()
+        self._figures: dict[str, bool] = {}
         for number, cells in sheet.rows:
             if any(map(text_of, cells)):
                 self.rows.setdefault(_read_id(cells[0]), []).append(packed := marshal.dumps((number, cells)))
                 self.size += len(packed)
                 if self.size > limits.most_unpacked // 4:
                     raise too_big()
+
+    def has_figures(self, key: str) -> bool:
+        """Say whether the rows of an ID hold something to add up, other than zeros."""
+        if key not in self._figures:
+            self._figures[key] = any(
+                _drop_figures(cells, self.sheet, self.head, keeps_zeros=True)[1:] != cells[1:]
+                for _number, cells in self.unpack_rows(key)
+            )
+        return self._figures[key]
 
     def unpack_rows(self, key: str) -> list[Row]:
         """Return the rows of an ID."""
@@ -184,8 +194,8 @@ class Join:
             child.named.add(key)
             return child.unpack_rows(key)
         if len(child.rows[key]) > 1:
-            has_figures = any(one.type in sipot.AMOUNTS for one in child.head.fields)
-            self.seen.add("child-figures-shared" if has_figures else "child-rows-shared", number, child.start - 1, key)
+            code = "child-figures-shared" if child.has_figures(key) else "child-rows-shared"
+            self.seen.add(code, number, child.start - 1, key)
             return []
         [(its, cells)] = child.unpack_rows(key)
         words = _drop_figures(cells, child.sheet, child.head, keeps_zeros=True)

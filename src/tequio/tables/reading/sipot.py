@@ -6,6 +6,7 @@ asked, for there may be none; nor is the sheet's name, which a CSV lacks.
 
 Offices fill in “Reporte de Formatos”. The national platform exports “Informacion”, where one more column, without a
 name or a type, holds its own key of each row. The oldest formats call their other sheets “Tabla 123” and “hidden1”.
+What the public downloads has no codes: a few labels (“Normativa:”, “Formato:”) stand above its header.
 """
 
 from __future__ import annotations
@@ -22,7 +23,7 @@ from tequio.tables.reading.likeness import could_name, is_filler
 _DEEPEST = 10  # filled rows, down to the header
 _TYPE = re.compile(r"\d\d?(?:\.0)?")
 _FIELD = re.compile(r"\d{3,7}(?:\.0)?")
-CATALOGUE_SHEET = re.compile(r"hidden_?(\d{1,4})(?:_tabla[_ ]?(\d+))?", re.IGNORECASE)
+CATALOGUE_SHEET = re.compile(r"hidden(?:_?\d{1,4}(?:_tabla[_ ]?\d+)?|_tabla_\d+)", re.IGNORECASE)
 CHILD_SHEET = re.compile(r"tabla[_ ]?(\d{3,})", re.IGNORECASE)
 _LABELS = {"titulo": "title", "nombre corto": "short_name", "descripcion": "description"}
 # The types of the columns. The others are an hour (5), a separator (11), a year (12) and dates (4, 13).
@@ -47,16 +48,17 @@ class Head:
     is_child: bool
 
 
-def read_head(top: Sequence[Cells], header: Sequence[str], left: int) -> Head | None:
+def read_head(top: Sequence[Cells], header: Sequence[str], left: int, sheet: str) -> Head | None:
     """Read the rows of a sheet down to its header, whose table begins in column `left`; None if it is no format."""
-    if not top or find_header_row(top) != len(top) - 1:
+    is_bare_child = CHILD_SHEET.fullmatch(sheet) and header and fold(header[0]) == "id"
+    if not top or (find_header_row(top) != len(top) - 1 and not is_bare_child):
         return None
     above = [{at: text_of(row[at]) for at in where_filled(row)} for row in top[:-1]]
     types, numbers = (
         next((row for row in above[::-1] if row and all(map(shape.fullmatch, row.values()))), {})
         for shape in (_TYPE, _FIELD)
     )
-    about = {}
+    about = next(({"title": row[1]} for row in above if fold(row.get(0, "")) == "formato:" and 1 in row), {})
     for row, below in pairwise(above):
         labels = {at: _LABELS[fold(label)] for at, label in row.items() if fold(label) in _LABELS}
         if labels and below is not types:
@@ -76,7 +78,7 @@ def find_header_row(rows: Sequence[Cells]) -> int | None:
     filled = [index for index, row in enumerate(rows) if where_filled(row)][:_DEEPEST]
     for place, index in enumerate(filled[1:], 1):
         row, above = rows[index], [rows[at] for at in filled[:place]]
-        is_main = set(_fold_cells(above[-1])) == {"tabla campos"} or _has_labels(above)
+        is_main = set(_fold_cells(above[-1])) == {"tabla campos"} or _has_labels(above) or _is_download(row, above)
         if len(where_filled(row)) > 1 and could_name(row) and (is_main or _is_child(row, above)):
             return index
     return None
@@ -87,6 +89,12 @@ def _has_labels(above: Sequence[Cells]) -> bool:
     if len(above) < 3 or not any("nombre corto" in _fold_cells(row) for row in above[:-2]):
         return False
     return all(map(_TYPE.fullmatch, _fold_cells(above[-2]))) and all(map(_FIELD.fullmatch, _fold_cells(above[-1])))
+
+
+def _is_download(row: Cells, above: Sequence[Cells]) -> bool:
+    """Say whether the labels of a public download stand above a row, which is no label itself."""
+    labels = {_fold_cells(one)[0] for one in above}
+    return {"normativa:", "formato:"} <= labels and not _fold_cells(row)[0].endswith(":")
 
 
 def _is_child(row: Cells, above: Sequence[Cells]) -> bool:

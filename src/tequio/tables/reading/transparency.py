@@ -58,7 +58,7 @@ def read_format(book: Book, tab: Tab, sheet: Sheet, *, is_whole: bool) -> tuple[
 
 
 def _read_head(sheet: Sheet) -> sipot.Head | None:
-    return sipot.read_head(sheet.margins.top, sheet.header, sheet.margins.left) if sheet.margins else None
+    return sipot.read_head(sheet.margins.top, sheet.header, sheet.margins.left, sheet.name) if sheet.margins else None
 
 
 def _tell_missing(column: str) -> Finding:
@@ -111,7 +111,6 @@ def _check_rows(
 
 
 def _is_of_head(finding: Finding, sheet: Sheet) -> bool:
-    """Say whether a finding tells only what every format has: rows above its header, some of them hidden."""
-    if finding.code == "hidden-rows" and sheet.margins and finding.count == len(finding.examples):
-        return all(one.row < len(sheet.margins.top) for one in finding.examples)
-    return finding.code == "header-below-title"
+    """Say whether a finding tells only what every format has: rows above its header, and a hidden key of rows."""
+    is_key = finding.code == "hidden-column" and not finding.column and "" not in sheet.header
+    return is_key or finding.code == "header-below-title"

@@ -39,6 +39,7 @@ from tequio.tables.store.publishing import Version, publish
 from tequio.tables.store.roles import KEY, find_repeated_key, find_roles
 from tequio.tables.store.scores import tell_quality, tell_scores
 from tequio.tables.store.screening import Screened
+from tequio.tables.store.sheets import tell_joining
 from tequio.tables.store.summary import summarise_columns
 from tequio.tables.totals.marks import describe_mark, explain_mark, mark_totals
 
@@ -121,6 +122,7 @@ def prepare_version(
         marked = held if decided.by else mark_totals(held)
         screened = screening.treat_table(marked, decided, asked.seen)
         report = _tell_screening(held, screened, decided) | {"faults": faults, "sheets": list(sheets)}
+        report |= tell_joining(file, held.table, list(sheets), is_chosen=bool(part))
         if screened.open or screened.problem:
             raise Undecided(report | _tell_findings(findings, screened, ()))
         tell("writing")

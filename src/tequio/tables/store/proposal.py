@@ -12,7 +12,7 @@ from tequio.tables import engine
 # By what is proposed: the name of the column that says it, its kind, and how it is taken from that column.
 _COLUMNS = {
     "unit": (r"area(\(s\))? responsable(\(s\))? (que genera|de la informacion).*", "string", "mode({})"),
-    "first_day": (r"fecha de inicio del periodo que se informa.*", "date", "min({})"),
+    "first_day": (r"fecha de inicio del periodo que se informa.*", "date", "max({})"),
     "last_day": (r"fecha de termino del periodo que se informa.*", "date", "max({})"),
     "sex": (r"(.*(->|›) )?sexo\b.*", "string", "any_value({0}) FILTER ({0} ILIKE '%mujer%' OR {0} ILIKE '%hombre%' OR "
             "{0} ILIKE 'femenino' OR {0} ILIKE 'masculino')"),
@@ -22,7 +22,7 @@ _COLUMNS = {
 def propose_description(
     opened: engine.Readable, columns: Sequence[Mapping[str, Any]], about: Mapping[str, str] | None
 ) -> dict[str, str]:
-    """Return its head, and from the columns that are published its unit, its days and a sex; nothing of other files."""
+    """Return its head and, from the published columns, its unit, its last period and a sex; nothing of other files."""
     if about is None:
         return {}
     found = dict(about)

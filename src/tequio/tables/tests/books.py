@@ -16,7 +16,7 @@ TITLE, DESCRIPTION = "Gastos_Viáticos", "Lo que se gastó en cada comisión."
 MAIN = {
     "Ejercicio": 1, "Fecha de inicio del periodo que se informa": 4, "Fecha de término del periodo que se informa": 4,
     "Cargo": 2, "Tipo de viaje (catálogo)": 9, "Gastos, por partida \nTabla_7005": 10, "Importe total": 6,
-    "Acompañantes y su cargo \nTabla_7007": 10, "Área(s) responsable(s) que genera(n) la información": 2, "Nota": 14,
+    "Responsables y su cargo \nTabla_7007": 10, "Área(s) responsable(s) que genera(n) la información": 2, "Nota": 14,
 }  # fmt: skip
 COSTS = {"Concepto": 2, "Importe": 6}
 PEOPLE = {"Nombre(s)": 1, "Primer apellido": 1, "Sexo (catálogo)": 9}

@@ -39,7 +39,7 @@ def test_children_stand_beside_their_record_whose_amount_stands_once(tmp_path: P
     assert (table["Número de registro"], table["Número de renglón"]) == (["1", "1", "2"], ["1", "2", "1"])
     assert (table["Ejercicio"], table["Cargo"]) == (["2025"] * 3, ["Analista"] * 3)
     assert (table["Importe total"], table["Gastos › Importe"]) == (["900", None, "150"], ["600", "300", "150"])
-    assert table["Acompañantes y su cargo › Nombre(s)"] == ["Yatziri", None, None]
+    assert table["Responsables y su cargo › Nombre(s)"] == ["Yatziri", None, None]
     assert ("Clave en la plataforma" in table, "" in table, list_grave(sheet)) == (layout == "export", False, {})
     assert sheet.declared
     assert sheet.declared.about == {"title": TITLE, "short_name": "F09", "description": DESCRIPTION}
@@ -51,7 +51,7 @@ def test_children_of_one_row_are_only_more_columns_and_empty_ones_none(tmp_path:
 
     assert next(iter(table)) == "Ejercicio"
     assert [one for one in table if "›" in one] == [
-        "Gastos › ID", "Gastos › Concepto", "Gastos › Importe", "Acompañantes y su cargo › ID",
+        "Gastos › ID", "Gastos › Concepto", "Gastos › Importe", "Responsables y su cargo › ID",
     ]  # fmt: skip
 
 
@@ -84,7 +84,7 @@ def test_whatever_the_ids_no_sum_changes_and_no_cell_is_lost(tmp_path: Path) -> 
         for name, rows, at in (("Importe total", trips, 6), ("Gastos › Importe", costs, 2)):
             assert sum(map(int, filter(None, table[name]))) == sum(int(str(row[at])) for row in rows)
         assert set(table["Gastos › Concepto"]) - {None} == {row[1] for row in costs}
-        assert set(table["Acompañantes y su cargo › Nombre(s)"]) - {None} == {row[1] for row in people}
+        assert set(table["Responsables y su cargo › Nombre(s)"]) - {None} == {row[1] for row in people}
         assert len(table["Cargo"]) <= len(trips) + len(costs) + len(people)
 
 
@@ -96,7 +96,7 @@ def test_a_value_outside_its_catalogue_is_told_also_of_one_sheet(tmp_path: Path)
 
     assert [(one.column, at.place, at.text) for one in found for at in one.examples] == [
         ("Tipo de viaje (catálogo)", "Reporte de Formatos!8", "Local"),
-        ("Acompañantes y su cargo › Sexo (catálogo)", "Tabla_7007!4", "M"),
+        ("Responsables y su cargo › Sexo (catálogo)", "Tabla_7007!4", "M"),
     ]
     assert (table["ID"], list_grave(child)) == (["1"], {"outside-catalogue": ["4"]})
     assert list(list_sheets(tmp_path / "x")) == ["Reporte de Formatos", "Tabla_7005", "Tabla_7007"]
@@ -126,6 +126,23 @@ def test_an_export_without_its_first_column_is_still_known(tmp_path: Path) -> No
     assert read(tmp_path, sheets)[0]["Gastos › Importe"] == ["600", "300", "150"]
 
 
+def test_a_public_download_has_no_codes_and_is_joined_too(tmp_path: Path) -> None:
+    main: Rows = [
+        ["Nombre del Sujeto Obligado:", "Tesorería"], ["Normativa:", "Ley"], ["Formato:", "Viáticos"],
+        [], ["Ejercicio", "Gastos (Tabla_7005)", "Importe total", "Viaje (catálogo)"], [2025, 7, 900, "Local"],
+    ]  # fmt: skip
+    sheets = {
+        "Informacion": main,
+        "hidden1": [["Nacional"]],
+        "Tabla_7005": [["ID", "Concepto", "Importe"], *COSTS[::2]],
+    }
+
+    table, sheet = read(tmp_path, sheets)
+
+    assert (table["Importe total"], table["Gastos › Importe"]) == (["900", None], ["600", "300"])
+    assert (sheet.declared and sheet.declared.about, *list_grave(sheet)) == ({"title": "Viáticos"}, "outside-catalogue")
+
+
 @pytest.mark.slow
 def test_types_are_the_heads_and_people_are_found_in_their_own_sheet_and_row(tmp_path: Path) -> None:
     trips = [[2025, "01/04/2025", "06/05/2025", *one[3:]] for one in TRIPS]
@@ -135,5 +152,5 @@ def test_types_are_the_heads_and_people_are_found_in_their_own_sheet_and_row(tmp
     kinds = {one.name: str(one.reading.kind) for one in found.columns}
     assert [kinds[f"Gastos › {one}"] for one in ("ID", "Importe")] == ["string", "integer"]
     assert [(one.column, one.examples[0].place) for one in found.findings if one.severity != "note"] == [
-        (f"Acompañantes y su cargo › {one}", "Tabla_7007!4") for one in ("Nombre(s)", "Primer apellido")
+        (f"Responsables y su cargo › {one}", "Tabla_7007!4") for one in ("Nombre(s)", "Primer apellido")
     ]

@@ -23,6 +23,7 @@ from tequio.kit.policy import Denied, Refused, require
 from tequio.record.actions import audit
 from tequio.tables.limits import Unreadable
 from tequio.tables.personal.decisions import parse
+from tequio.tables.reading.sheet import ALL_SHEETS
 
 
 @transaction.atomic
@@ -43,10 +44,10 @@ def decide_upload(*, upload: Upload, decisions: Sequence[Mapping[str, Any]], act
 
 @transaction.atomic
 def recheck_upload(*, upload: Upload, sheet: str = "", actor: Actor, at: datetime) -> Upload:
-    """Have a file checked again; of a workbook, another sheet if one is named."""
+    """Have a file checked again; of a workbook, another sheet if one is named, or ALL_SHEETS of its table."""
     upload = _require_upload(upload)
     require(policies.can_recheck_upload(actor, upload))
-    if sheet and sheet not in upload.report.get("sheets", ()):
+    if sheet and sheet not in (*upload.report.get("sheets", ()), ALL_SHEETS):
         raise Refused("sheet", _("Choose one of its sheets."))
     upload.sheet = sheet or upload.sheet
     return _ask_check(upload, actor, at)

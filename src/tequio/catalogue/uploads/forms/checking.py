@@ -83,6 +83,8 @@ class PublishForm(ReportForm):
 class DecisionsForm(ReportForm):
     """What becomes of each suspected column; which others are left out; or by which only counts are published."""
 
+    drops_rest = forms.BooleanField(required=False)  # a button: the suspects without an answer are left out
+
     def __init__(self, data: QueryDict | None, upload: Upload) -> None:
         super().__init__(data, upload)
         self.columns: list[str] = upload.report["columns"]
@@ -181,6 +183,11 @@ class DecisionsForm(ReportForm):
         return [found[code] | {"text": choose_sentence(found[code]["text"])} for code in codes if code in found]
 
     @property
+    def has_many_unanswered(self) -> bool:
+        """Whether one button for all of them spares clicks."""
+        return sum(not one["do"].value() and not one["group"] for one in self.questions) > 1
+
+    @property
     def groups(self) -> dict[str, dict[str, Any]]:
         """The questions that one answer settles: whether any of them is open, and whether one has its own answer."""
         groups = {}
@@ -205,7 +212,10 @@ class DecisionsForm(ReportForm):
         settled |= set(self.officials if given.get("names_officials") else ())
         for place in self.suspects:
             way, is_published = given.get(f"do{place}"), not given.get("by") or str(place) in given["by"]
-            if not way and is_published and place not in settled and f"do{place}" not in self.errors:
+            is_unanswered = not way and is_published and place not in settled and f"do{place}" not in self.errors
+            if is_unanswered and given.get("drops_rest"):
+                given[f"do{place}"] = "drop"
+            elif is_unanswered:
                 self.add_error(f"do{place}", _("Choose what is done with this column."))
             elif way == "keep" and not given.get(f"because{place}", "…"):
                 self.add_error(f"because{place}", _("Say why everybody may read it, for whoever asks later."))

@@ -14,6 +14,8 @@ from tequio.web.forms import RefusableForm
 class FileForm(RefusableForm):
     """One file, of at most so many bytes: of a larger one the site has only counted the rest."""
 
+    TOO_LARGE = _("Without JavaScript this page takes files of up to %(limit)s MB. Turn it on for a larger one.")
+
     file = forms.FileField(
         label=_("File with the data"),
         error_messages={
@@ -29,6 +31,5 @@ class FileForm(RefusableForm):
     def clean_file(self) -> Any:
         file = self.cleaned_data["file"]
         if file.size > self.most:
-            says = _("Without JavaScript this page takes files of up to %(limit)s MB. Turn it on for a larger one.")
-            raise forms.ValidationError(says % {"limit": self.most // MB})
+            raise forms.ValidationError(self.TOO_LARGE % {"limit": self.most // MB})
         return file

@@ -13,9 +13,12 @@ from django.utils import translation
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_http_methods, require_POST, require_safe
 
+from tequio.catalogue.actions import change_dataset
+from tequio.catalogue.forms.datasets import DatasetForm
 from tequio.catalogue.policies.datasets import can_change_dataset, can_open_data
 from tequio.catalogue.uploads import actions
 from tequio.catalogue.uploads.forms.checking import DecisionsForm, PublishForm, describe_decision
+from tequio.catalogue.uploads.forms.describing import ask_description
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.policies import checking as policies
 from tequio.catalogue.uploads.queries import checking as queries
@@ -60,15 +63,16 @@ def show_upload(request: Request, public_id: str, upload_id: str) -> HttpRespons
     if request.headers.get("HX-Request"):
         return _tell_progress(request, upload)
     form, allowed = PublishForm(posted(request), upload), policies.can_publish_upload(request.actor, upload)
+    describing = None
+    if upload.stage == Stage.READY and (may := can_change_dataset(request.actor, upload.dataset)):
+        describing = ask_description(posted(request), upload)
+        allowed = may if describing else allowed
     if form.is_bound and not allowed:
         messages.error(request, allowed.reason)
         return redirect(upload)
-    if form.is_valid():
-        with form.showing_refusals():
-            version = actions.publish_upload(upload=upload, **form.arguments, actor=request.actor, at=now())
-            messages.success(request, _("Version %(number)s is published.") % {"number": version.number})
-            return redirect(version.dataset)
-    told = _describe_upload(request, upload)
+    if form.is_valid() and (done := _publish(request, upload, form, describing)):
+        return done
+    told = _describe_upload(request, upload) | {"describing": describing}
     answer = page(request, "catalogue/uploads/upload.html", form=form, can_publish=allowed, **told)
     if told["is_moving"] and request.GET.get("sola"):  # a page reloads only for whoever asked for that (WCAG 2.2.1)
         answer["Refresh"] = "5"
@@ -130,6 +134,27 @@ def download_report(request: Request, public_id: str, upload_id: str) -> HttpRes
     lines = [one | {"text": f"{one['text']} {one['advice']}".strip()} for one in list_findings(upload)]
     workbook = write_mending(lines, upload.faults, translation)
     return answer_file("xlsx", f"revision-{upload.public_id}", workbook, is_open=False)
+
+
+def _publish(
+    request: Request, upload: Upload, form: PublishForm, describing: DatasetForm | None
+) -> HttpResponse | None:
+    """Save the description, if it was asked for, and publish; return nothing if a form has something to say."""
+    if describing:
+        if describing.is_valid():
+            with describing.showing_refusals():
+                change_dataset(dataset=upload.dataset, **describing.arguments, actor=request.actor, at=now())
+        if describing.errors:
+            return None
+        upload = queries.uploads().get(pk=upload.pk)
+        if not policies.can_publish_upload(request.actor, upload):
+            messages.info(request, _("The description was saved, but it cannot be published yet. See why below."))
+            return redirect(upload)
+    with form.showing_refusals():
+        version = actions.publish_upload(upload=upload, **form.arguments, actor=request.actor, at=now())
+        messages.success(request, _("Version %(number)s is published.") % {"number": version.number})
+        return redirect(version.dataset)
+    return None
 
 
 def _find_upload(request: Request, public_id: str, upload_id: str) -> Upload:
