@@ -69,7 +69,7 @@ class ColumnsForm(RefusableForm):
                 initial=numbers.get(question.columns.get(name, "")),
                 required=is_needed,
             )
-        self.fields["institution"] = _ask_institution(place)
+        self.fields["institution"] = _ask_institution(place, is_lacking="addressee" in question.missing)
         if is_short:
             self.NEEDED = ("institution",)
             self.order_fields(["institution"])
@@ -251,12 +251,12 @@ class RankingSearch(forms.Form):
         self.chosen = named.get(data.get("institucion"), ("", tallies[0]))[1]
 
 
-def _ask_institution(place: Jurisdiction) -> forms.ChoiceField:
+def _ask_institution(place: Jurisdiction, *, is_lacking: bool = False) -> forms.ChoiceField:
     return forms.ChoiceField(
         label=_("Institution that received them"),
         help_text=_("For one office's own register: the rows that name no institution count for this one."),
         choices=[
-            ("", _("The file says it")),
+            ("", _("Choose one from the directory") if is_lacking else _("The file says it")),
             *((one.name, one.name) for one in institutions_of(place, is_internal=True)),
         ],
         required=False,

@@ -156,7 +156,7 @@ def test_is_matched_in_the_browser_without_a_second_upload_and_leaves_nothing(
 
     assert '<option value="2" selected>Llegó' in page.text
     assert (len(list_files(tmp_path)), find_traces(tmp_path)) == (1, [])
-    assert "Elige la institución" in browser.post(url, answer, follow=True).text
+    assert "o la columna que la dice" in browser.post(url, answer, follow=True).text
     assert "dos veces" in browser.post(url, answer | {"text": "2", "institution": CULTURE}, follow=True).text
 
     browser.post(url, answer | {"institution": CULTURE})

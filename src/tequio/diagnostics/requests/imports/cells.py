@@ -37,7 +37,7 @@ class Unfit(Exception):
 
 def has_value(cell: str) -> bool:
     """Tell whether a cell holds more than a placeholder: N/A, a dash, 00/00/0000."""
-    return len(cell) > _LONGEST_FILLER or not (_FILLER.fullmatch(cell) or is_missing(cell) or is_error(cell))
+    return len(cell) > _LONGEST_FILLER or not _is_filler(cell)
 
 
 def is_usable(field: str, cell: str) -> bool:
@@ -60,6 +60,11 @@ def read_folio(cell: str) -> str | Cause:
 def read_day(cell: str) -> date | None:
     """Return the day of a cell, without its hour. Raises Unfit if the month stands first."""
     return _read_request_day(_HOUR.sub("", cell[:60]))
+
+
+@lru_cache(maxsize=256)
+def _is_filler(cell: str) -> bool:
+    return bool(_FILLER.fullmatch(cell)) or is_missing(cell) or is_error(cell)
 
 
 @lru_cache(maxsize=8192)

@@ -67,8 +67,11 @@ class ColumnFinder:
         """Return the cell of each field: of several, the first that can be taken."""
         picked = {}
         for name, ats in columns.items():
+            if len(ats) == 1:
+                picked[name] = (row.get(ats[0]) or "").strip()
+                continue
             cells = [(row.get(at) or "").strip() for at in ats]
-            usable = (one for one in cells if len(cells) == 1 or is_usable(name, one))
+            usable = (one for one in cells if is_usable(name, one))
             picked[name] = next(usable, "") or next(filter(has_value, cells), "")
             if name == "addressee" and (parent := next(usable, "")):
                 picked["parent"] = parent
