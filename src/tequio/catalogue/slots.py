@@ -12,6 +12,7 @@ from tequio.catalogue.harvest.slots import fill_harvest
 from tequio.catalogue.inventory import slots as inventory
 from tequio.catalogue.lists import DATASETS, VERSIONS
 from tequio.catalogue.machines import slots as machines
+from tequio.catalogue.maps.slots import fill_maps
 from tequio.catalogue.planning import slots as planning
 from tequio.catalogue.policies.datasets import can_draft_datasets
 from tequio.catalogue.queries import texts
@@ -53,6 +54,7 @@ def fill() -> None:
     explorer.fill_explorer()
     erasure.fill_erasure()
     fill_finding()
+    fill_maps()
     fill_harvest()
     fill_usage()
     ckan.fill_ckan()

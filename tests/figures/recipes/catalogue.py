@@ -129,7 +129,7 @@ def describe_version(page, data):
     yield f"{len(table.rows):,} fila…, publicada"
     yield from say_cells(table, table.rows[:5])
     yield from tell_changes(data, table.version)
-    # The other three are measured in the file as it was uploaded: their counts are published, and it is not.
+    # The other three count what the check found: their counts are published, and its findings only in part.
     for one in quality.get("scores", ()):
         counts = (
             (filled, len(table.rows) * len(table.columns))

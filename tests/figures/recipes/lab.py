@@ -6,11 +6,13 @@ import re
 from collections import Counter, defaultdict
 from decimal import ROUND_HALF_UP, Decimal
 from fractions import Fraction
+from functools import lru_cache
+from itertools import product
 from urllib.parse import parse_qsl, urlencode, urlsplit
 
 from tests.figures.recipes.catalogue import list_placed, of_place, say_counts, say_map
 from tests.figures.site import Label, Near, NotOpen, figures_of, percent
-from tests.figures.tables import ask, find_table, quote_numbers, read_table, spell, stand_alone, table_of
+from tests.figures.tables import NUMBERS, ask, find_table, quote_numbers, read_table, spell, stand_alone, table_of
 from tests.figures.tables import write_cell as write
 
 KINDS = {
@@ -38,6 +40,31 @@ def count_works(page, data):
 @figures_of("lab:ask", "lab:make_chart")
 def ask_again(page, data):
     yield from say_answer(table_of(page, data), page.path.partition("?")[2])
+
+
+@figures_of("catalogue:dataset", "catalogue:version")
+def draw_glance(page, data):
+    return _draw_glance(table_of(page, data))
+
+
+@lru_cache(maxsize=64)
+def _draw_glance(table):
+    """Ask each quantity by each category, of all rows and of the last year: the page has chosen one of these."""
+    kinds = {name: one["kind"] for name, one in table.columns.items()}
+    numbers = [name for name, kind in kinds.items() if kind in NUMBERS and table.filled(name)]
+    years = [name for name in numbers if 1900 <= min(table.filled(name)) <= max(table.filled(name)) <= 2100]
+    groups = [name for name, kind in kinds.items() if kind == "string" and 1 < len(set(table.filled(name))) <= 600]
+    groups += [*years, *(name + part for name in kinds if kinds[name] == "date" for part in (".anio", ".mes"))]
+    measures = [{}, *({"medir": f"{name}.{word}"} for name in numbers for word in ("suma", "promedio"))]
+    limits = [{}, *({f"{name}.es": max(table.filled(name))} for name in years)]
+    said = [Label(r"^[\d.,]+ km$")]
+    for group, measure, limit in product(groups, measures, limits):
+        query = urlencode({"agrupar": group} | measure | limit)
+        rows = [row for row in ask(table, query).rows if row[-1] is not None]
+        said += [*say_answer(table, query), *(say_answer(table, f"{query}&filas=10") if len(rows) > 10 else ())]
+        said += [Near(write(row[0]), f": {one}") for row in rows for one in spell(row[-1])]
+        said += [f"{row[0]}…{amount(row[-1])}" for row in rows[:5] if str(row[0])[:1].isalpha()]
+    return said
 
 
 @figures_of("lab:work", "lab:gallery", "lab:agenda", "lab:claims")

@@ -38,7 +38,7 @@ def provide_drawing(layer: Layer, amount: str) -> dict[str, Any]:
     def write(_parquet: Path, to: Path) -> None:
         to.write_text(json.dumps(draw_map(layer, amount)), encoding="utf-8")
 
-    name = _name_copy(layer, amount, layer.label.name if layer.label else "")
+    name = _name_copy(layer, amount, layer.label.name if layer.label else "", "outlines")
     return dict(json.loads(provide_copy(layer.version, f"{name}.drawing.json", write).read_bytes()))
 
 

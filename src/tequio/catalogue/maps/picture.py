@@ -28,7 +28,7 @@ def write_picture(
     for note in _list_notes(version, drawing, address, has_legend=bool(legend)):
         lines.add(note, NOTE)
     paths = [one | {"colour": TONE_COLOURS[one["tone"]]} for one in drawing["paths"]]
-    return lines.write_svg(dataset.title, drawing, paths)
+    return lines.write_svg(dataset.title, drawing, paths + drawing["ground"].get("names", []))
 
 
 def _list_notes(version: Version, drawing: dict[str, Any], address: str, *, has_legend: bool) -> list[str]:
@@ -39,6 +39,7 @@ def _list_notes(version: Version, drawing: dict[str, Any], address: str, *, has_
         _("In brackets, how many places have each tone.") if has_legend else "",
         thinned % {"some": f"{drawing['placed']:,}"} if drawing.get("left_out") else "",
         _("Rows without a location: %(rows)s.") % {"rows": f"{drawing['unplaced']:,}"} if drawing["unplaced"] else "",
+        _("Outlines: INEGI, Geostatistical Framework, simplified.") if drawing["ground"] else "",
         _("Source: %(institution)s, version %(number)s of the data.") % source,
         address,
         f"{dataset.get_licence_display()}. {LICENCE_URL[Licence(dataset.licence)]}",

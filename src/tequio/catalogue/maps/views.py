@@ -27,9 +27,10 @@ from tequio.catalogue.maps.queries.tiles.clipping import Tile
 from tequio.catalogue.maps.queries.tiles.mvt import MEDIA_TYPE
 from tequio.catalogue.maps.queries.tiles.pyramid import bound_places, make_tile, name_tiles
 from tequio.catalogue.maps.queries.tiles.tilejson import describe_tiles, frame_tiles
-from tequio.catalogue.maps.vocab import AT_ONCE, DEEPEST, LISTED, NO_AMOUNT, ROW_NUMBERS
+from tequio.catalogue.maps.vocab import AT_ONCE, DEEPEST, LISTED, NO_AMOUNT
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import copies_folder
+from tequio.catalogue.reading.queries.quantities import choose_quantity
 from tequio.catalogue.views.asked import find_rows
 from tequio.catalogue.views.sending import check_conditions, mark_open, send_copy, send_file, watch_copy
 from tequio.kit.canonical import hash_text
@@ -62,8 +63,9 @@ def show_map(request: Request, public_id: str, number: str) -> HttpResponse:
 def _draw_asked(request: Request, layer: Layer, fields: list[Field]) -> dict[str, Any]:
     amounts = [one for one in fields if one.is_amount]
     asked = request.GET.get("color")
-    telling = (one for one in amounts if one.name.lower() not in ROW_NUMBERS)
-    amount = next(telling if asked is None else (one for one in amounts if one.key == asked), None)
+    if asked is None and (main := choose_quantity(layer.told, layer.version.dataset.title)):
+        asked = main.field.key
+    amount = next((one for one in amounts if one.key == asked), None)
     drawing = exports.provide_drawing(layer, amount.name if amount else "")
     legend = [_say_tone(one, amount) for one in drawing.get("legend", ()) if amount]
     return {"drawing": drawing, "legend": legend, "amounts": amounts, "amount": amount, "no_amount": NO_AMOUNT}
@@ -104,7 +106,9 @@ def _list_places(layer: Layer, fields: list[Field], amount: Field | None) -> dic
     if not shown:
         return {}
     order = (Sort(amount.name, is_descending=True),) if amount else ()
-    found = ask_layer(layer, Question(columns=tuple(one.name for one in shown), sort=order, size=LISTED))
+    found = ask_layer(
+        layer, Question(columns=tuple(one.name for one in shown), filters=layer.parts, sort=order, size=LISTED)
+    )
     rows = [[(one, one.show(cell)) for one, cell in zip(shown, row, strict=True)] for row in found.rows]
     return {"shown": shown, "rows": rows}
 

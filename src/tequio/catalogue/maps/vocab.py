@@ -7,6 +7,7 @@ MOST_MOVING_BYTES = 15_000_000  # of a CSV whose GeoJSON a browser bears whole; 
 TONES = 5
 LISTED = 25  # rows of the table beside a map
 AT_ONCE = 300_000  # bytes of the CSV of a version that is drawn for each request; a larger one is drawn once
+MOST_GLANCED = 5_000_000  # bytes of the CSV of a version that is drawn on the page of its dataset
 ROW_NUMBERS = {"fid", "ogc_fid", "gid", "objectid"}  # columns that a GIS adds: they give the tones only when asked
 NO_AMOUNT = "-"  # in an address: all places in one tone
 

@@ -10,6 +10,8 @@ from tequio.catalogue.policies.datasets import can_change_dataset
 from tequio.catalogue.queries.datasets import has_rows, heads
 from tequio.catalogue.vocab import MAP_ROLES, choose_sentence
 
+_FAIR, _HOLLOW = 70, 30  # points
+
 register = template.Library()
 register.filter(has_rows)
 register.filter(can_change_dataset)
@@ -41,3 +43,12 @@ def lowest_points(version: Version) -> int | None:
     if any(one.get("family") == "contextual" and not one["all"] for one in scores):
         return None
     return min((one["points"] for one in scores), default=None)
+
+
+@register.filter
+def level_points(version: Version) -> int | None:
+    """Return the points that set a version's level. A cell is often empty because nothing applies: that is no fault."""
+    if lowest_points(version) is None:
+        return None
+    scores = [(one.get("family"), one["points"]) for one in version.quality["scores"]]
+    return int(min(max(n, _FAIR) if family == "contextual" and n >= _HOLLOW else n for family, n in scores))

@@ -12,7 +12,7 @@ from tequio.catalogue.lists import DATASETS, VERSIONS
 from tequio.catalogue.models import Dataset, Series, Version
 from tequio.catalogue.queries import citing, texts
 from tequio.catalogue.queries import datasets as queries
-from tequio.catalogue.templatetags.catalogue import has_map, lowest_points
+from tequio.catalogue.templatetags.catalogue import has_map, level_points, lowest_points
 from tequio.catalogue.tests.worlds_rows import (
     DAY,
     POINTS,
@@ -89,6 +89,8 @@ def test_a_map_needs_both_coordinates_and_the_weakest_score_speaks(nl):
     dataset = add_dataset(nl.culture)
     assert [has_map(add_version(dataset, None, one)) for one in (POINTS, {"x": POINTS["x"]})] == [True, False]
     assert lowest_points(Version(quality={"scores": [{"points": one} for one in (90, 40, 70)]})) == 40
+    sparse = [Version(quality={"scores": [{"family": "contextual", "all": 100, "points": n}]}) for n in (29, 30, 95)]
+    assert [level_points(one) for one in sparse] == [29, 70, 95]
 
 
 def test_an_organisation_that_is_obliged_is_not_spoken_for_by_its_seat(nl):

@@ -2,17 +2,24 @@
 
 from __future__ import annotations
 
+from collections.abc import Mapping
+from typing import Any
+
 from django.http import HttpResponse
 from django.shortcuts import redirect
 from django.urls import reverse
 from django.utils.text import Truncator
 from django.utils.translation import gettext_lazy as _
 
+from tequio.catalogue.models import Version
+from tequio.catalogue.reading.queries.versions import Glance, glances
 from tequio.lab.answering import answer_work_form
 from tequio.lab.charts.answering import read_chart, read_chosen
 from tequio.lab.charts.forms import ChartForm
 from tequio.lab.charts.models import Chart
 from tequio.lab.charts.queries.addresses import lead_to_maker
+from tequio.lab.charts.queries.glance import draw_glance
+from tequio.lab.charts.vocab import STATE
 from tequio.lab.lists import Shelf, shelves
 from tequio.lab.queries import Panel, panels
 from tequio.lab.questions.models import Asking
@@ -61,8 +68,14 @@ _SHELF = Shelf(
 )
 
 
+def _offer_glance(version: Version, asked: Mapping[str, Any]) -> Glance | None:
+    told = draw_glance(version, asked.get(STATE, ""))
+    return Glance("lab/charts/_glance.html", "lab/charts/_head.html", told) if told.get("figures") else None
+
+
 def fill() -> None:
     """Speak in the slots below."""
+    glances.add(_offer_glance)
     shelves.add(lambda: _SHELF)
     panels.add(lambda place, _actor, _at: _offer_button(0, "lab:choose_data", place, _SHELF.new))
     panels.add(lambda place, _actor, _at: _offer_button(8, "lab:gallery", place, _("Gallery of charts")))

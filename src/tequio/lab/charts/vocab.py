@@ -6,6 +6,7 @@ from django.utils.translation import gettext_lazy as _
 
 # Beside those of the question: its kind, the saved chart that is being changed, and the version of what is saved.
 SHAPE, WORK, VERSION = OWN_WORDS = ("tipo", "trabajo", "datos")
+STATE = "estado"  # in the address of a dataset: the state that its map is cut to
 SUM, AVERAGE = "suma", "promedio"  # of the explorer's measures
 SVG, PNG, CSV, FRAME, CARD = FILES = ("grafica.svg", "grafica.png", "grafica.csv", "grafica.html", "tarjeta.png")
 

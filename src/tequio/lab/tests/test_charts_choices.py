@@ -12,7 +12,7 @@ from tequio.catalogue.models import Column
 from tequio.kit import clock
 from tequio.lab.charts.models import Chart
 from tequio.lab.charts.queries import choices, draw_figure
-from tequio.lab.charts.queries.titles import write_title
+from tequio.lab.charts.queries.titles import find_fixed, write_title
 from tequio.lab.charts.views.gallery import show_gallery
 from tequio.lab.charts.views.making import choose_data
 from tequio.lab.initiatives.models import Initiative
@@ -46,8 +46,8 @@ def test_the_maker_completes_a_wish_and_titles_it_with_words_of_the_data(world, 
         asked = choices.ask_wish(version, choices.complete_wish(version, wish(query)))
         return write_title(asked, answer_asking(asked))
 
-    assert title("") == "Suma de reportes por mes de fecha"
-    assert title("medir=costo.suma") == "Suma de costo por mes de fecha"
+    assert title("") == "Suma de reportes por municipio"
+    assert title("medir=costo.suma") == "Suma de costo por municipio"
     assert title("agrupar=tema&filas=2") == "Número de filas por tema"
     for query in ("tema.es=Fugas&tema.es=calumnia", "tema.contiene=calumnia", "buscar=calumnia"):
         said = title(f"agrupar=municipio&{query}")
@@ -76,9 +76,10 @@ def test_the_maker_completes_a_wish_and_titles_it_with_words_of_the_data(world, 
     assert len(list_examples(version, list(version.columns.all()))) == 6
     plain = answer_asking(Asking(version, "columnas=tema,costo&filas=2"))
     assert ([one.is_amount for one in plain.columns], len(plain.rows), plain.is_cut) == ([False, True], 2, True)
-    assert not choices.find_fixed(wish("tema.es=Fugas&tema.es=Baches&costo.desde=1"))
-    version.columns.filter(name="reportes").update(unit="%")
-    assert title("") == "Promedio de reportes por mes de fecha"
+    assert not find_fixed(wish("tema.es=Fugas&tema.es=Baches&costo.desde=1"))
+    version.columns.filter(name__in=("reportes", "costo")).update(unit="%")
+    assert title("").startswith("Promedio de")
+    assert title("municipio.es=Monterrey").startswith("Promedio de reportes por mes de fecha")
 
 
 def test_the_gallery_and_its_data_are_those_of_the_place_that_still_stand(world, at):

@@ -16,6 +16,7 @@ COUNTRY = "00"
 _STATE_KEYS = {fold(name): state.key for state in STATES for name in (state.name, state.short.strip("."), *state.also)}
 _STATE_TITLE = re.compile(r"^(gobierno (del|de la|de) )?(estado (libre y soberano )?de )?")
 _TITLE = re.compile(r"^(municipio|alcaldia|ayuntamiento) (de )?")
+_ARTICLE_LAST = re.compile(r"^([^,]*), ?(el|la|los|las)$")
 _SHORT = {"gral": "general", "dr": "doctor", "sta": "santa", "sn": "san", "cd": "ciudad"}
 
 
@@ -38,6 +39,7 @@ class Territory:
     width: int = 0
     height: int = 0
     areas: tuple[Area, ...] = ()
+    origin: tuple[float, ...] = (0, 0, 0)  # where it lies: outlines/README.md
 
     @cached_property
     def by_spelling(self) -> dict[str, Area]:
@@ -59,7 +61,8 @@ class Territory:
 
 
 def _spell_area(name: str) -> str:
-    return _TITLE.sub("", " ".join(_SHORT.get(word, word) for word in re.findall(r"\w+", fold(name))))
+    turned = _ARTICLE_LAST.sub(r"\2 \1", fold(name))
+    return _TITLE.sub("", " ".join(_SHORT.get(word, word) for word in re.findall(r"\w+", turned)))
 
 
 def find_state_key(name: str, slug: str = "") -> str:
@@ -73,4 +76,5 @@ def read_territory(key: str) -> Territory:
     if key != COUNTRY and key not in BY_KEY:
         return Territory()
     told = json.loads((Path(__file__).parent / "outlines" / f"{key}.json").read_bytes())
-    return Territory(key, told["width"], told["height"], tuple(Area(*one) for one in told["areas"]))
+    areas = tuple(Area(*one) for one in told["areas"])
+    return Territory(key, told["width"], told["height"], areas, tuple(told["origin"]))

@@ -1,6 +1,9 @@
-"""What stands in each column of a version, in few numbers. Every count is of all rows; values are written as text.
+"""What stands in each column of a version, in few numbers. Values are written as text.
+
+Rows that are marked as totals count only in `filled` and `totals`, and in the column that marks them.
 
 filled       cells that have a value
+totals       those of them that stand in rows of totals, if any
 distinct     different values; with `is_estimate` those of the first rows only, so there are at least as many
 least, most  of numbers and days
 bins         of these: [{from, to, count}], both ends included, cut at round numbers, months or years
@@ -21,6 +24,7 @@ import duckdb
 
 from tequio.tables import engine
 from tequio.tables.store.casting import value_text
+from tequio.tables.totals.name import find_mark
 
 MOST_BINS, MOST_COMMON = 16, 6
 _LONGEST = 80  # letters of a value
@@ -41,22 +45,32 @@ def summarise_columns(database: engine.Readable) -> dict[str, dict[str, Any]]:
     with engine.read_database(database) as connection:
         columns = [(str(one[0]), str(one[1])) for one in connection.execute("DESCRIBE data").fetchall()]
         first = max(_FEWEST_ROWS, _FIRST_CELLS // len(columns))
+        mark = find_mark(columns)
+        parts = f"(FROM data WHERE {mark} IS NOT true) AS data" if mark else "data"
         for at in range(0, len(columns), _TOGETHER):
-            found |= _summarise_some(connection, dict(columns[at : at + _TOGETHER]), first)
+            some = dict(columns[at : at + _TOGETHER])
+            found |= _summarise_some(connection, some, first, parts)
+            if mark in some:
+                found |= _summarise_some(connection, {mark: "BOOLEAN"}, first, "data")
+            counting = {name: f"count({engine.quote_name(name)})" for name in some if mark}
+            for name, totals in _ask_each(connection, counting, f"data WHERE {mark}").items():
+                found[name] |= {"totals": totals, "filled": found[name]["filled"] + totals * (name != mark)}
     return found
 
 
 def _summarise_some(
-    connection: duckdb.DuckDBPyConnection, types: Mapping[str, str], first: int
+    connection: duckdb.DuckDBPyConnection, types: Mapping[str, str], first: int, rows: str
 ) -> dict[str, dict[str, Any]]:
     cells = {name: engine.quote_name(name) for name in types}
     ordered = {name: one for name, one in cells.items() if types[name] not in ("VARCHAR", "BOOLEAN")}
     looking = "[count({0}), list_unique(list(CASE WHEN {0} IS NOT NULL THEN hash({0}) END))]"
-    head = f"(SELECT {', '.join(cells.values())} FROM data LIMIT {first})"
+    head = f"(SELECT {', '.join(cells.values())} FROM {rows} LIMIT {first})"
     seen = _ask_each(connection, {name: looking.format(one) for name, one in cells.items()}, head)
-    filled = _ask_each(connection, {name: f"count({one})" for name, one in cells.items()})
-    ends = _ask_each(connection, {name: f"[min({one}), max({one})]" for name, one in ordered.items() if filled[name]})
-    bins = _count_bins(connection, types, ends)
+    filled = _ask_each(connection, {name: f"count({one})" for name, one in cells.items()}, rows)
+    ends = _ask_each(
+        connection, {name: f"[min({one}), max({one})]" for name, one in ordered.items() if filled[name]}, rows
+    )
+    bins = _count_bins(connection, types, ends, rows)
     found: dict[str, dict[str, Any]] = {
         name: {"filled": filled[name], "distinct": distinct or 0, "is_estimate": looked_at < filled[name]}
         for name, (looked_at, distinct) in seen.items()
@@ -65,7 +79,7 @@ def _summarise_some(
         found[name] |= {"least": value_text(least), "most": value_text(most), "bins": bins[name]}
     for name, (looked_at, distinct) in seen.items():
         if name not in ordered and filled[name] and (looked_at < _FEWEST_ROWS or distinct <= _REPEATING * looked_at):
-            found[name] |= _count_common(connection, cells[name])
+            found[name] |= _count_common(connection, cells[name], rows)
     texts = {name: one for name, one in cells.items() if types[name] == "VARCHAR"}
     shaped = {name: f"""bool_or(contains({one}, '"coordinates"'))""" for name, one in texts.items()}
     for name, has_shapes in _ask_each(connection, shaped, head).items():
@@ -86,7 +100,7 @@ def _bound_shapes(connection: duckdb.DuckDBPyConnection, cell: str) -> dict[str,
     return {"box": [repr(one) for one in (west, south, east, north)]} if west <= east else {}
 
 
-def _ask_each(connection: duckdb.DuckDBPyConnection, asked: Mapping[str, str], rows: str = "data") -> dict[str, Any]:
+def _ask_each(connection: duckdb.DuckDBPyConnection, asked: Mapping[str, str], rows: str) -> dict[str, Any]:
     """Return one aggregate for each column, in one reading."""
     if not asked:
         return {}
@@ -94,8 +108,8 @@ def _ask_each(connection: duckdb.DuckDBPyConnection, asked: Mapping[str, str], r
     return dict(zip(asked, answers, strict=True))
 
 
-def _count_common(connection: duckdb.DuckDBPyConnection, cell: str) -> dict[str, Any]:
-    counted = f"SELECT data.{cell} AS said, count(*) AS times FROM data WHERE data.{cell} IS NOT NULL GROUP BY 1"
+def _count_common(connection: duckdb.DuckDBPyConnection, cell: str, rows: str) -> dict[str, Any]:
+    counted = f"SELECT data.{cell} AS said, count(*) AS times FROM {rows} WHERE data.{cell} IS NOT NULL GROUP BY 1"
     ((first, distinct),) = connection.execute(
         f"SELECT min((-times, left(said::VARCHAR, {_LONGEST + 1})), {MOST_COMMON}), count(*) FROM ({counted})"
     ).fetchall()
@@ -104,7 +118,7 @@ def _count_common(connection: duckdb.DuckDBPyConnection, cell: str) -> dict[str,
 
 
 def _count_bins(
-    connection: duckdb.DuckDBPyConnection, types: Mapping[str, str], ends: Mapping[str, Sequence[Any]]
+    connection: duckdb.DuckDBPyConnection, types: Mapping[str, str], ends: Mapping[str, Sequence[Any]], rows: str
 ) -> dict[str, list[dict[str, Any]]]:
     spans, asked = {}, {}
     for name, (least, most) in ends.items():
@@ -121,7 +135,7 @@ def _count_bins(
         # Decimals are compared as doubles, which cannot tell apart the last of very many digits.
         if len(counts) == len(spans[name])
         else []
-        for name, counts in _ask_each(connection, asked).items()
+        for name, counts in _ask_each(connection, asked, rows).items()
     }
 
 

@@ -143,6 +143,16 @@
     return rings.flatMap((ring) => ring.filter((corner, n) => crosses(ring.at(n - 1), corner))).length % 2 === 0;
   }
 
+  // The outlines beneath the drawing, taken back to degrees.
+  function addGround(map) {
+    const [left, top, across, down] = holder.querySelector("figure svg").dataset.degrees?.split(" ").map(Number) ?? [];
+    const place = ([, x, y]) => [left + x * across, top + y * down];
+    const rings = [...holder.querySelectorAll(".ground")].flatMap((one) => one.getAttribute("d").split("M").slice(1));
+    const coordinates = rings.map((ring) => [...ring.matchAll(/(-?\d+) (-?\d+)/g)].map(place)).map((ring) => [...ring, ring[0]]);
+    const source = { type: "geojson", data: { type: "MultiLineString", coordinates } };
+    if (rings.length) map.addLayer({ id: "ground", type: "line", source, paint: { "line-color": colour("edge") } });
+  }
+
   function openMap(container, layers, bounds = layers[0].bounds) {
     maplibregl.setWorkerUrl(told.worker);
     maplibregl.addProtocol("patiently", fetchTile);
@@ -160,7 +170,10 @@
         "Popup.Close": told.close,
       },
     });
-    map.once("style.load", () => layers.forEach((one) => addLayer(map, one)));
+    map.once("style.load", () => {
+      addGround(map);
+      layers.forEach((one) => addLayer(map, one));
+    });
     map.addControl(new maplibregl.NavigationControl({ showCompass: false }));
     map.addControl(new maplibregl.ScaleControl());
     const [canvas, popup] = [map.getCanvas(), new maplibregl.Popup({ closeOnClick: false })];
@@ -171,7 +184,7 @@
       const [found] = [
         ...map.queryRenderedFeatures([x, y]).filter((one) => !isInHole(one.geometry, place)),
         ...map.queryRenderedFeatures(near, { filter: ["!=", "$type", "Polygon"] }),
-      ].sort((one, other) => height(other) - height(one));
+      ].filter((one) => height(one) >= 0).sort((one, other) => height(other) - height(one));
       if (found) popup.setLngLat(place).setDOMContent(listCells(layers[height(found)].columns, found.properties)).addTo(map);
       else popup.remove();
     };

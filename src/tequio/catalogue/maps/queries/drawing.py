@@ -6,6 +6,7 @@ import math
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
+from functools import cached_property, lru_cache
 from itertools import groupby
 from typing import Any
 
@@ -14,6 +15,7 @@ from django.utils.translation import gettext as _
 from tequio.catalogue.explorer.queries import Field
 from tequio.catalogue.maps.checks import Box, Position, Stroke
 from tequio.catalogue.maps.queries import Layer, read_places
+from tequio.catalogue.maps.queries.outlines import trace_outlines
 from tequio.catalogue.maps.queries.tiles.clipping import choose_zoom
 from tequio.catalogue.maps.queries.tiles.pyramid import bound_places, sample_places
 from tequio.catalogue.maps.vocab import MOST_PLACES, MOST_SHAPE_BYTES, SAMPLE_PLACES, TONES
@@ -43,16 +45,16 @@ class Frame:
     def box(self) -> Box:
         return self.west, self.south, self.east, self.north
 
-    @property
+    @cached_property
     def narrowing(self) -> float:
         return max(math.cos(math.radians((self.south + self.north) / 2)), 0.05)
 
-    @property
+    @cached_property
     def scale(self) -> float:
         longest = max((self.east - self.west) * self.narrowing, (self.north - self.south) * 1.25, _LEAST_DEGREES)
         return (SIDE - 2 * _MARGIN) / longest
 
-    @property
+    @cached_property
     def height(self) -> int:
         return max(round((self.north - self.south) * self.scale) + 4 * _MARGIN, SIDE // 4)
 
@@ -62,6 +64,13 @@ class Frame:
         x, y = (self.west + self.east) / 2, (self.south + self.north) / 2
         across, up = SIDE / 2 / self.scale / self.narrowing, (self.height + _MARGIN) / 2 / self.scale
         return max(x - across, -180), max(y - up, -85), min(x + across, 180), min(y + up, 85)
+
+    @property
+    def degrees(self) -> tuple[float, float, float, float]:
+        """The longitude and latitude of the drawing's upper left corner, and how much each grows with a unit."""
+        across, down = 1 / self.scale / self.narrowing, -1 / self.scale
+        x, y = (self.west + self.east) / 2, (self.south + self.north) / 2
+        return x - SIDE / 2 * across, y - (self.height - _MARGIN) / 2 * down, across, down
 
     def project(self, position: Position) -> tuple[int, int]:
         x = SIDE / 2 + (position[0] - (self.west + self.east) / 2) * self.narrowing * self.scale
@@ -78,11 +87,12 @@ def draw_map(layer: Layer, amount: str) -> dict[str, Any]:
     label = layer.label.name if layer.label else ""
     if _fits_whole(layer, MOST_PLACES):
         drawing = _draw_places(lambda names: _read_placed(layer, names), label, amount)
-        return drawing | {"unplaced": layer.version.rows - drawing.get("placed", 0)}
+        totals = layer.mark.summary.get("totals", 0) if layer.mark else 0
+        return drawing | {"unplaced": layer.version.rows - totals - drawing.get("placed", 0)}
     box, placed = bound_places(layer)
     if box is None:
         return {"unplaced": layer.version.rows}
-    sample = sample_places(layer, choose_zoom(box) + 1, [label, amount])
+    sample = _sample_parts(layer, box, [label, amount])
     told = {"unplaced": layer.version.rows - placed, "left_out": placed - len(sample)}
     return _draw_places(lambda _names: sample, label, amount) | told
 
@@ -92,7 +102,13 @@ def _fits_whole(layer: Layer, most: int) -> bool:
 
 
 def _read_placed(layer: Layer, names: list[str]) -> Iterator[Drawable]:
-    return ((place.strokes, cells) for place, cells in read_places(layer, names) if place)
+    return ((place.strokes, cells) for place, cells in read_places(layer, names, layer.parts) if place)
+
+
+def _sample_parts(layer: Layer, box: Box, names: list[str]) -> list[Drawable]:
+    marks = [layer.mark.name] if layer.mark else []
+    sample = sample_places(layer, choose_zoom(box) + 1, [*names, *marks])
+    return [one for one in sample if not any(map(one[1].get, marks))]
 
 
 def read_drawable(layer: Layer, names: list[str]) -> Iterable[Drawable]:
@@ -100,7 +116,7 @@ def read_drawable(layer: Layer, names: list[str]) -> Iterable[Drawable]:
     if _fits_whole(layer, SAMPLE_PLACES):
         return _read_placed(layer, names)
     box, _placed = bound_places(layer)
-    return sample_places(layer, choose_zoom(box) + 1, names) if box else []
+    return _sample_parts(layer, box, names) if box else []
 
 
 def trace_places(places: Iterable[tuple[list[Stroke], int, str]], frame: Frame, count: int) -> list[dict[str, Any]]:
@@ -132,7 +148,14 @@ def _draw_places(read: _Read, label: str, amount: str) -> dict[str, Any]:
         "paths": trace_places(toned, frame, placed),
         "legend": write_legend(amounts, tops),
         "ruler": choose_ruler(frame),
+        "ground": _trace_ground(frame),
+        "degrees": [repr(one) for one in frame.degrees],
     }
+
+
+@lru_cache(maxsize=16)
+def _trace_ground(frame: Frame) -> dict[str, Any]:
+    return trace_outlines(frame.sight, frame.project)
 
 
 def survey_places(places: Iterable[Drawable], amount: str) -> tuple[Frame | None, list[float], int]:

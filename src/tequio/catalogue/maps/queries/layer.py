@@ -21,7 +21,7 @@ from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.copies import ask_version
 from tequio.catalogue.vocab import MAP_ROLES, Role, Shape
 from tequio.kit.slot import Slot
-from tequio.tables.query.question import MOST_ROWS, Question
+from tequio.tables.query.question import MOST_ROWS, Filter, Question
 from tequio.tables.query.refused import Refused
 from tequio.tables.query.serving import Result
 from tequio.tables.store.exporting import read_rows
@@ -49,6 +49,16 @@ class Layer:
     def label(self) -> Column | None:
         """The column by which a place is called: the first of words."""
         return next((one for one in self.told if one.kind == "string"), None)
+
+    @property
+    def mark(self) -> Column | None:
+        """The column that is true in the rows of totals."""
+        return next((one for one in self.told if one.role == Role.TOTAL), None)
+
+    @property
+    def parts(self) -> tuple[Filter, ...]:
+        """What keeps the rows that are no totals: only they are drawn and ranked."""
+        return (Filter(self.mark.name, "ne", (True,)),) if self.mark else ()
 
     @property
     def dated(self) -> Column | None:
@@ -86,9 +96,11 @@ def ask_layer(layer: Layer, question: Question) -> Result:
         raise Unavailable(_("These data cannot be read now"), refused.say(translation), seconds=seconds) from refused
 
 
-def read_places(layer: Layer, names: Sequence[str]) -> Iterator[tuple[Place | None, dict[str, Any]]]:
+def read_places(
+    layer: Layer, names: Sequence[str], filters: tuple[Filter, ...] = ()
+) -> Iterator[tuple[Place | None, dict[str, Any]]]:
     """Yield the place of each row, if it has one, and some of its cells; never more than a page is held."""
-    question = Question(columns=(*layer.where.values(), *names), size=MOST_ROWS)
+    question = Question(columns=(*layer.where.values(), *names), filters=filters, size=MOST_ROWS)
     while True:
         page = ask_layer(layer, question)
         for row in page.rows:

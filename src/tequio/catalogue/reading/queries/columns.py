@@ -15,6 +15,7 @@ from tequio.catalogue.explorer.queries import Field, make_fields
 from tequio.catalogue.models import Column, Version
 from tequio.catalogue.queries.copies import ask_version
 from tequio.catalogue.reading.vocab import KINDS
+from tequio.catalogue.vocab import Role
 from tequio.tables.query.question import Question
 from tequio.tables.query.refused import Refused
 from tequio.web.problems import Unavailable
@@ -90,6 +91,7 @@ def _sketch_column(column: Column, field: Field, rows: int) -> Sketch:
     ]
     common = [(_name_spaces(say(one["value"])), one["count"]) for one in summary.get("common", ())]
     filled = summary.get("filled", 0)
+    parts = filled - summary.get("totals", 0) * (column.role != Role.TOTAL)
     return Sketch(
         column,
         kind=str(KINDS[type_]),
@@ -98,8 +100,8 @@ def _sketch_column(column: Column, field: Field, rows: int) -> Sketch:
         least=say(summary["least"]) if "least" in summary else "",
         most=say(summary["most"]) if "most" in summary else "",
         bins=_size_bars(bins, max((count for _label, count in bins), default=1)),
-        common=_size_bars(common, filled),
-        others=filled - sum(count for _label, count in common),
+        common=_size_bars(common, parts),
+        others=parts - sum(count for _label, count in common),
     )
 
 

@@ -17,6 +17,7 @@ from tequio.catalogue.queries.signed import hold_against_record
 from tequio.catalogue.reading import vocab
 from tequio.catalogue.vocab import Shape, choose_sentence, tell_score
 from tequio.kit.days import write_day
+from tequio.kit.slot import Slot
 from tequio.record import queries as record
 from tequio.tables.query.writing import MOST_SHEET_ROWS
 
@@ -32,6 +33,19 @@ class Offer:
     serves: str
     url: str
     stored: Distribution | None
+
+
+@dataclass(frozen=True)
+class Glance:
+    """A picture of a version for its page: its `template` reads `told` as `glance`, and `head` links its style."""
+
+    template: str
+    head: str
+    told: Mapping[str, Any]
+
+
+# Filled from above: what shows a version at a glance, given the query of its page.
+glances: Slot[[Version, Mapping[str, Any]], Glance | None] = Slot("catalogue.glances")
 
 
 def locate_file(version: Version, ending: str) -> str:

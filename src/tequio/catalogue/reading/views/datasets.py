@@ -86,16 +86,17 @@ def _answer_summary(request: Request, dataset: Dataset, version: Version | None,
         may=_allow_steps(request, version) if version else {},
         buttons=PAGES.offer(request, dataset),
         **(versions.find_proof(dataset, version) if dataset.is_public else {}),
-        **(_tell_rows(version) if version and has_rows(version) else {}),
+        **(_tell_rows(request, version) if version and has_rows(version) else {}),
     )
 
 
-def _tell_rows(version: Version) -> dict[str, Any]:
+def _tell_rows(request: Request, version: Version) -> dict[str, Any]:
     """Return what a page tells of a version that everybody may read."""
     columns = list(version.columns.all())
     first, width = columns[:_FIRST_COLUMNS], len(columns)
     return {
         "width": width,
+        "glances": list(filter(None, versions.glances.ask(version, request.GET))),
         "sketches": sketch_columns(version, first),
         "first_rows": read_first_rows(version, first),
         "quality": versions.tell_quality(version, columns),

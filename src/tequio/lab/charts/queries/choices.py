@@ -14,14 +14,12 @@ from tequio.catalogue.explorer.queries.saying import say_condition, say_search
 from tequio.catalogue.explorer.vocab import DISTINCT, MEASURES, MONTH, YEAR, Holds, Test
 from tequio.catalogue.models import Version
 from tequio.kit.text import fold
-from tequio.lab.charts.queries.titles import find_fixed, lower_label
-from tequio.lab.charts.vocab import AVERAGE, FEW_ROWS, LEADERS, MOST_OFFERED, MOST_PARTS, SUM
+from tequio.lab.charts.queries.areas import find_areas
+from tequio.lab.charts.queries.first import choose_chart
+from tequio.lab.charts.queries.titles import lower_label
+from tequio.lab.charts.vocab import LEADERS, MOST_OFFERED, MOST_PARTS
 from tequio.lab.questions.models import Asking
-from tequio.lab.questions.queries import Answer, answer_asking
-
-_RATES = {"%", "porcentaje", "tasa", "indice", "promedio", "edad", "precio", "calificacion", "dias"}
-_RATES |= {"diametro", "altura", "profundidad", "temperatura", "velocidad", "densidad"}  # nor do these add up
-_YEARS_OF_MONTHS = 4
+from tequio.lab.questions.queries import Answer, answer_asking, explain_refusals
 
 
 @dataclass(frozen=True)
@@ -48,37 +46,13 @@ def complete_wish(version: Version, wish: Wish) -> Wish:
     """Return a wish that makes a chart: what nobody chose is chosen by the data. Raises Unanswered."""
     if wish.groups:
         return wish if _has_leaders(wish) else replace(wish, size=0)
-    fields = make_fields(version.columns.all())
-    fixed = find_fixed(wish)
-    axis = min(_list_groupings(fields), key=lambda one: (one.field in fixed, *_rank_axis(one)), default=None)
-    if axis is None:
-        return wish
-    counts = [row[-1] for row in _count_by(version, axis).rows]
-    for finer, fewest in ((MONTH, _YEARS_OF_MONTHS), ("", 1)):
-        if axis.part and len(counts) <= fewest:
-            axis = replace(axis, part=finer)
-            counts = [row[-1] for row in _count_by(version, axis).rows]
-    measure, amount = wish.measure, next((one for one in fields if one.is_amount and one != axis.field), None)
-    # Where counting rows would tell nothing, the table holds figures.
-    if amount and not measure and (len(set(counts)) == 1 or (version.rows <= FEW_ROWS and not _is_rate(amount))):
-        measure = Measuring(amount, AVERAGE if _is_rate(amount) else SUM)
-    return Wish(wish.words, wish.conditions, (axis,), measure)
-
-
-def _is_rate(field: Field) -> bool:
-    return bool(_RATES & {field.unit, *fold(field.name).replace("_", " ").split()})
+    with explain_refusals():
+        return choose_chart(version, wish, find_areas(version))
 
 
 def _has_leaders(wish: Wish) -> bool:
     """Tell whether its first rows are its greatest: to cut a time or a split would leave holes."""
     return len(wish.groups) == 1 and not wish.groups[0].is_ordered
-
-
-def _rank_axis(grouping: Grouping) -> tuple[bool, ...]:
-    """Time comes first; then names before codes, and a handful of them before two or hundreds."""
-    field, distinct = grouping.field, grouping.field.distinct or 0
-    is_time = grouping.part == YEAR or field.is_year
-    return distinct < 2, not is_time, field.is_amount, field.is_code, distinct > MOST_PARTS, distinct == 2
 
 
 def _list_groupings(fields: Sequence[Field]) -> Iterator[Grouping]:

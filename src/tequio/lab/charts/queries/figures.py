@@ -11,16 +11,18 @@ from django.db.models import prefetch_related_objects
 from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
+from tequio.catalogue.explorer.queries import Grouping
 from tequio.catalogue.models import Version
 from tequio.lab.charts.models import Chart
+from tequio.lab.charts.queries.areas import find_areas, find_own_state, is_total, may_say_area, name_area, name_level
 from tequio.lab.charts.queries.keeping import make_once
 from tequio.lab.charts.queries.titles import lower_label, write_title
 from tequio.lab.charts.vocab import LONGEST_CELL, MOST_CELLS, MOST_TABLE_ROWS
 from tequio.lab.plots.queries import draw
 from tequio.lab.plots.vocab import Column, Kind, Sheet
 from tequio.lab.questions.models import Asking
-from tequio.lab.questions.queries import Answer, Heading, Unanswered, answer_asking
-from tequio.tables.mexico.areas import find_state_key
+from tequio.lab.questions.queries import Answer, Heading, Unanswered, answer_asking, explain_refusals
+from tequio.lab.questions.queries.headings import head_figures
 from tequio.web.templatetags.tequio import day
 
 
@@ -69,7 +71,7 @@ def read_shape(shape: str) -> Kind | None:
 
 def read_sheet(asking: Asking, *, visitor: str = "") -> Sheet:
     """Return the rows that a chart draws. Raises Unanswered."""
-    return _make_sheet(asking, answer_asking(asking, visitor=visitor))
+    return _make_sheet(asking, *_name_areas(asking.version, answer_asking(asking, visitor=visitor)))
 
 
 def credit_version(version: Version) -> str:
@@ -85,24 +87,43 @@ def credit_version(version: Version) -> str:
     return f"{said} {dataset.source}".strip()
 
 
-def _make_sheet(asking: Asking, answer: Answer) -> Sheet:
-    place = asking.version.dataset.jurisdiction
+def _name_areas(version: Version, answer: Answer) -> tuple[Answer, str]:
+    """Return an answer by INEGI's keys as one by the names of their areas, and the state in which these are."""
+    wish, own = answer.wish, find_own_state(version)
+    if not wish or not wish.groups or not all(may_say_area(one.field) for one in wish.groups):
+        return answer, own
+    with explain_refusals():
+        areas = find_areas(version)
+    if not areas or areas.is_finer or areas.fields != tuple(one.field for one in wish.groups):
+        return answer, own
+    if not areas.is_keyed and len(areas.fields) == 1:
+        return answer, areas.within or own
+    keyed = [(key, row) for row in answer.rows if not is_total(key := areas.locate(row))]
+    states = {key[:2] for key, _row in keyed if name_area(key)}
+    rows = tuple((name_area(key, with_state=len(states) > 1) or row[-2], row[-1]) for key, row in keyed)
+    level = name_level(is_municipal=bool(areas.municipality))
+    wish = replace(wish, groups=(Grouping(replace(areas.fields[-1], label=level)),))
+    named = replace(answer, columns=(head_figures(level, "", "")[0], answer.columns[-1]), rows=rows, wish=wish)
+    return named, states.pop() if len(states) == 1 else ""
+
+
+def _make_sheet(asking: Asking, answer: Answer, state: str) -> Sheet:
     columns = tuple(Column(one.label, one.is_amount, one.adds_up, one.unit, one.period) for one in answer.columns)
     if (wish := answer.wish) and wish.is_grouped:
         labels = [*map(lower_label, wish.groups), lower_label(wish.measure) if wish.measure else _("Number of rows")]
         columns = tuple(replace(one, label=str(label)) for one, label in zip(columns, labels, strict=True))
-    return Sheet(columns, answer.rows, answer.is_cut, find_state_key(place.name, place.slug))
+    return Sheet(columns, answer.rows, answer.is_cut, state)
 
 
 def _write_figure(asking: Asking, kind: Kind | None, visitor: str) -> bytes:
-    answer = answer_asking(asking, visitor=visitor)
-    sheet = _make_sheet(asking, answer)
+    answer, state = _name_areas(asking.version, answer_asking(asking, visitor=visitor))
+    sheet = _make_sheet(asking, answer, state)
     plot, title = draw(sheet, kind), write_title(asking, answer)
-    figure = Figure(title, plot.kind or "", plot.kinds, plot.alt, plot.html, _write_table(answer), plot.finding)
+    figure = Figure(title, plot.kind or "", plot.kinds, plot.alt, plot.html, write_table(answer), plot.finding)
     return json.dumps(vars(figure), ensure_ascii=False).encode()
 
 
-def _write_table(answer: Answer) -> str:
+def write_table(answer: Answer) -> str:
     """Write the table by hand: a template would take longer than the question and its drawing together."""
     if not answer.rows:
         return ""

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterator, Sequence
+from contextlib import contextmanager
 from dataclasses import dataclass, replace
 from typing import Any
 from urllib.parse import parse_qs, urlencode
@@ -95,11 +96,17 @@ def answer_asking(asking: Asking, *, visitor: str = "") -> Answer:
     if not has_rows(asking.version):
         raise Unanswered(Lesson(_("This version of the data was withdrawn, so its figures are not shown.")), 410)
     columns = list(asking.version.columns.all())
-    try:
+    with explain_refusals(asking.sql, [one.name for one in columns]):
         return _answer_sql(asking, columns, visitor) if asking.sql else _answer_wish(asking, columns)
+
+
+@contextmanager
+def explain_refusals(sql: str = "", names: Sequence[str] = ()) -> Iterator[None]:
+    """Raise Unanswered where the engine gives no answer; `names` are the columns that some `sql` could mean."""
+    try:
+        yield
     except Refused as no:
-        names = [one.name for one in columns]
-        lesson = explain_mistake(no, asking.sql, names) if asking.sql else Lesson(no.say(translation))
+        lesson = explain_mistake(no, sql, names) if sql else Lesson(no.say(translation))
         raise Unanswered(lesson, _STATUS.get(no.code, 400), is_passing=no.code in (*_STATUS, "too-slow")) from None
     except Unavailable as no:
         raise Unanswered(Lesson(no.detail or no.title), 503, is_passing=True) from None

@@ -65,6 +65,12 @@ def head_wish(wish: Wish, found: Result, columns: Sequence[Column]) -> list[Head
     return [*headings, _head_figure(*found.columns[-1], wish.measure)]
 
 
+def head_figures(group: str, figure: str, unit: str) -> tuple[Heading, Heading]:
+    """Return the columns of some names and of their figures."""
+    named = Heading(group, _write_label(group), "VARCHAR", Field(group, group, Holds.TEXT, group))
+    return named, replace(_head_figure(figure, "DOUBLE", None), label=_write_label(figure), unit=unit)
+
+
 def head_sql(sql: str, found: Result, columns: Sequence[Column]) -> list[Heading]:
     """Return the columns of the answer to a SELECT."""
     known, text = {one.name.lower(): one for one in columns}, " ".join(sql.lower().split())
