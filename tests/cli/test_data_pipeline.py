@@ -50,6 +50,15 @@ def test_the_row_with_a_comma_too_many_is_told_with_its_text() -> None:
         assert f"row 3: {' | '.join(lost)}" in told
 
 
+def test_totals_among_the_rows_are_set_aside_on_request() -> None:
+    file = reference_table("subtotal_tercera_columna.csv")
+
+    code, said, told = run_data("convert", file, "out.csv", "--without-totals", "--aside", "aside.csv")
+
+    assert (code, said.split()[0], "row 8: 2024 | Apodaca | Total" in told) == (0, "18", True)
+    assert (Path("out.csv").read_text().count("Total"), Path("aside.csv").read_text().count("Total")) == (0, 3)
+
+
 def test_the_answer_stands_alone_on_standard_output() -> None:
     code, said, told = run_data("query", "ragged.csv", "SELECT sum(monto) AS suma FROM data")
 

@@ -48,11 +48,12 @@ def answer_version(request: HttpRequest, version: Version) -> HttpResponse:
         read = WishReader(name_fields(tuple(list_types(version).items())), request.GET.lists())
         if read.problems:
             return answer_problem(400, _("The question is not understood"), " ".join(read.problems))
-        question = read.wish.make_question()
+        wish = read.wish if read.wish.is_grouped else replace(read.wish, mark=None)  # to sort drops no row of theirs
+        question = wish.make_question()
         tag = etag(identify_build() + version.sha256, question)
         if (held := _send_answer(request, Written(tag, b""))).status_code != 200:
             return held
-        written = Written(tag, encode_json(_tell_answer(request, version, read.wish, question)))
+        written = Written(tag, encode_json(_tell_answer(request, version, wish, question)))
     except Refused as refused:
         status, sentence = explain_refusal(refused)
         return answer_problem(status, _("The question was not answered"), sentence)

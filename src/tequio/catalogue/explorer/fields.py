@@ -18,6 +18,7 @@ from tequio.kit import number
 from tequio.kit.month import Precision, last_day
 from tequio.kit.text import fold, visible
 from tequio.planreader.single_date import read_when
+from tequio.tables.totals.name import find_mark
 from tequio.web.templatetags.tequio import month
 
 _PLAIN = re.compile(r"\w[\w -]{0,59}")  # a name that can stand for itself in an address
@@ -109,6 +110,12 @@ def name_fields(types: tuple[tuple[str, str], ...]) -> list[Field]:
     return [
         Field(name, _choose_key(name, at), _tell_holds(kind), name, kind == "TIMESTAMP") for at, (name, kind) in named
     ]
+
+
+def find_total_mark(fields: Iterable[Field]) -> Field | None:
+    """Return the column that is true in the rows of totals, if a version has one."""
+    truths = {one.name: one for one in fields if one.holds == Holds.TRUTH}
+    return truths.get(find_mark((name, "BOOLEAN") for name in truths))
 
 
 def _describe_column(column: Described, place: int) -> Field:

@@ -119,6 +119,7 @@ class Wish:
     size: int = 0
     after: str = ""
     before: str = ""
+    mark: Field | None = None  # the column that is true in the rows of totals
 
     @property
     def is_grouped(self) -> bool:
@@ -129,6 +130,13 @@ class Wish:
     def is_narrowed(self) -> bool:
         """Whether it leaves rows out."""
         return bool(self.words or self.conditions)
+
+    @property
+    def omits_totals(self) -> bool:
+        """Whether it leaves the totals out: figures and rankings do, unless it names the column that marks them."""
+        is_ranked = bool(self.sorted_by and self.sorted_by.is_amount)
+        named = [*(one.field for one in self.conditions), *(one.field for one in self.groups)]
+        return self.mark is not None and (self.is_grouped or is_ranked) and self.mark not in named
 
     @property
     def ordering(self) -> str:
@@ -144,7 +152,7 @@ class Wish:
 
     def regroup(self, *groups: Grouping) -> Wish:
         """Return the same rows, grouped otherwise or not at all."""
-        return Wish(self.words, self.conditions, groups, self.measure if groups else None, self.columns)
+        return Wish(self.words, self.conditions, groups, self.measure if groups else None, self.columns, mark=self.mark)
 
     def release(self, field: Field, tests: Collection[Test] = tuple(Test)) -> Wish:
         """Return it without the conditions on a column, or without some of them."""
@@ -185,6 +193,7 @@ class Wish:
     def make_question(self) -> Question:
         """Return it as the engine is asked; figures have the groups' columns, their count, and then the measure."""
         filters = tuple(each for one in self.conditions for each in one.list_filters())
+        filters += (Filter(self.mark.name, "ne", (True,)),) if self.mark and self.omits_totals else ()
         is_descending = self.ordering.startswith("-")
         if not self.is_grouped:
             return Question(

@@ -98,6 +98,8 @@ class Upload(models.Model):
     sheet = models.TextField(blank=True)
     decisions = models.JSONField(default=list, blank=True)
     seen = models.JSONField(default=dict, blank=True)
+    # What becomes of the totals among its rows (tables/totals/choice.py).
+    totals = models.CharField(max_length=5, blank=True)
     # As tables/store/preparing.py tells them. Both hold cells, and are emptied when the upload is over.
     report = models.JSONField(default=dict, blank=True)
     faults = models.JSONField(default=dict, blank=True)

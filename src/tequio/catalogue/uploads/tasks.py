@@ -91,7 +91,9 @@ def _prepare_file(upload: Upload, folder: Path, clock: Callable[[], datetime]) -
         return True
 
     before = provide_database(upload.compared_with).resolve() if upload.compared_with else None
-    asked = Asked(upload.sheet, upload.decisions, upload.seen, queries.key_of(upload.dataset), upload.sha256)
+    asked = Asked(
+        upload.sheet, upload.decisions, upload.seen, queries.key_of(upload.dataset), upload.sha256, totals=upload.totals
+    )
     with files.hold_path(upload.blob) as path:
         return apart.prepare_apart(path.resolve(), folder, before=before, asked=asked, is_wanted=is_wanted)
 

@@ -5,6 +5,7 @@ Here is what each takes; what it does is in `data_checking` and `data_writing`, 
 
 from __future__ import annotations
 
+from dataclasses import replace
 from enum import StrEnum
 from pathlib import Path
 from typing import Annotated
@@ -130,11 +131,16 @@ def convert(
         str, typer.Option(metavar="months|years", help=_("Make coarser the columns that single people out together."))
     ] = "",
     join_sheets: Join = False,
+    without_totals: Annotated[
+        bool, typer.Option("--without-totals", help=_("Set aside the rows that are totals of others."))
+    ] = False,
 ) -> int:
     from tequio.config.cli import data_checking, data_writing
+    from tequio.tables.totals.choice import Totals
 
     part = choose_part(part, is_joined=join_sheets)
     terms = data_checking.read_terms(rules, lists)
+    terms = replace(terms, totals=Totals.ASIDE) if without_totals else terms
     if coarsen:
         return data_writing.run_coarsen(file, to, part, terms, aside, coarsen)
     return data_writing.run_convert(file, to, part, terms, aside)

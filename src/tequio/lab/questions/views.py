@@ -9,6 +9,7 @@ from django.http import HttpResponse
 from django.utils.translation import gettext as _
 from django.views.decorators.http import require_safe
 
+from tequio.catalogue.explorer.queries import find_total_mark, make_fields
 from tequio.lab.questions import exports, queries
 from tequio.lab.questions.answering import say_extent, show_answer
 from tequio.lab.questions.models import Asking
@@ -66,6 +67,7 @@ def _show_asking(request: Request, asking: Asking, **told: Any) -> HttpResponse:
     told |= {
         "sql": asking.sql or starting.spell_wish(starting.FIRST_ROWS, columns),
         "columns": starting.list_columns(columns),
+        "total_mark": find_total_mark(make_fields(columns)),
         "examples": starting.list_examples(version, columns),
         "explorer_url": Asking(version).get_absolute_url(),
         "ask_url": Asking(version).address("lab:ask"),

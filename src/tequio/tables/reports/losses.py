@@ -8,15 +8,15 @@ from tequio.tables.finding import Finding, Severity
 
 # The table has these just as its file does.
 _AS_WRITTEN = frozenset({"spaces-at-ends", "written-several-ways", "rows-repeated", "empty-column"})
-_EMPTIED = "words-for-missing"
+_TOLD = frozenset({"words-for-missing", "totals-set-aside"})
 
 
 def select_doubts(findings: Iterable[Finding]) -> list[Finding]:
-    """Return the losses, the other errors and warnings about how it was read, and the words that were emptied."""
+    """Return the losses, the other errors and warnings about how it was read, and what was emptied or asked away."""
     return [
         one
         for one in findings
-        if is_lost(one) or one.code == _EMPTIED or (one.severity is not Severity.NOTE and one.code not in _AS_WRITTEN)
+        if is_lost(one) or one.code in _TOLD or (one.severity is not Severity.NOTE and one.code not in _AS_WRITTEN)
     ]
 
 

@@ -41,6 +41,7 @@ from tequio.tables.store.scores import tell_quality, tell_scores
 from tequio.tables.store.screening import Screened
 from tequio.tables.store.sheets import tell_joining
 from tequio.tables.store.summary import summarise_columns
+from tequio.tables.totals.choice import Totals
 from tequio.tables.totals.marks import describe_mark, explain_mark, mark_totals
 
 _FEW_CELLS = 20_000
@@ -52,7 +53,7 @@ _PREVIEW, _EXAMPLES, _LONGEST = 6, 5, 120  # rows; changed cells of a column; le
 class Asked:
     """What is asked beyond the usual: a sheet, decisions about personal data (screening.py), the key to compare by.
 
-    `source` is the SHA-256 of the file, where it is known already.
+    `source` is the SHA-256 of the file, where it is known already; `totals` is a word of `Totals`.
     """
 
     sheet: str = ""
@@ -60,6 +61,7 @@ class Asked:
     seen: screening.Seen = field(default_factory=dict)
     key: Sequence[str] = ()
     source: str = ""
+    totals: str = ""
 
 
 USUAL = Asked()
@@ -112,7 +114,9 @@ def prepare_version(
     sheets = list_sheets(file)
     part = ALL_SHEETS if sheets and asked.sheet == ALL_SHEETS else str(sheets.get(asked.sheet, ""))
     with ExitStack() as stack:
-        held = stack.enter_context(checked.hold_file(file, checked.Terms(limits=limits), part=part))
+        held = stack.enter_context(
+            checked.hold_file(file, checked.Terms(limits=limits, totals=Totals(asked.totals)), part=part)
+        )
         tell("screening")
         if not held.table.rows:
             raise Unreadable("no-rows", _("The table has a header and no rows. Check that you chose the right file."))

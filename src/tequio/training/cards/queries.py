@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Collection
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from decimal import Decimal
 
 from django.db.models import Exists, OuterRef, Q, QuerySet
@@ -14,12 +14,13 @@ from tequio.catalogue.explorer.queries import make_fields
 from tequio.catalogue.explorer.vocab import Holds
 from tequio.catalogue.models import Column, Dataset, Version
 from tequio.catalogue.queries.citing import Citation, write_address
-from tequio.catalogue.queries.copies import ask_version
+from tequio.catalogue.queries.copies import ask_version, list_types
 from tequio.catalogue.queries.datasets import readable_versions
 from tequio.gatherings.queries import manages
 from tequio.kit.actor import Actor
-from tequio.tables.query.question import Group, Measure, Question, Sort
+from tequio.tables.query.question import Filter, Group, Measure, Question, Sort
 from tequio.tables.query.refused import Refused as Unanswered
+from tequio.tables.totals.name import find_mark
 from tequio.training.cards.models import DataCard, GalleryPicture, Handout
 from tequio.training.cards.vocab import LONGEST_LABEL
 from tequio.training.models import Workshop
@@ -77,7 +78,9 @@ def read_face(card: DataCard) -> Face:
         groups=(group,), measures=(measure,), sort=(order,), size=card.size, is_counted=True, counts_groups=True
     )
     try:
-        answer = ask_version(card.version, asked)
+        mark = find_mark(list_types(card.version).items())
+        parts = (Filter(mark, "ne", (True,)),) if mark not in ("", field.name) else ()
+        answer = ask_version(card.version, replace(asked, filters=parts))
     except Unanswered, Unavailable:
         return Face(card)
     rows = []

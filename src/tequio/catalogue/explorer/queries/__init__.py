@@ -8,6 +8,7 @@ from typing import Any
 from django.db.models import QuerySet
 
 from tequio.catalogue.explorer.fields import Field as Field
+from tequio.catalogue.explorer.fields import find_total_mark as find_total_mark
 from tequio.catalogue.explorer.fields import make_fields as make_fields  # other subjects show cells as it does
 from tequio.catalogue.explorer.vocab import MONTH, YEAR, Holds, Test
 from tequio.catalogue.explorer.wish import Condition as Condition
@@ -44,9 +45,9 @@ def find_readable(place: str, public_id: str, number: int) -> Version | None:
 
 def count_rows(version: Version, wish: Wish) -> int:
     """Return how many rows a wish lets through; all its pages, orders and groups share the count."""
-    if not wish.is_narrowed:
+    if not (wish.is_narrowed or wish.omits_totals):
         return version.rows
-    asked = Wish(wish.words, wish.conditions).make_question()
+    asked = wish.make_question()
     counting = Question(filters=asked.filters, words=asked.words, measures=(Measure("count"),))
     return int(ask_version(version, counting).rows[0][0])
 
@@ -58,6 +59,8 @@ def read_row(version: Version, number: int) -> Sequence[Any]:
 
 def choose_facets(fields: Sequence[Field]) -> list[Grouping]:
     """Return what is worth counting unasked: the years of dates, and the columns whose values repeat."""
+    mark = find_total_mark(fields)
+    fields = [one for one in fields if one is not mark]
     years = [Grouping(one, YEAR) for one in fields if one.holds == Holds.DATE and one.filled]
     years = [*(Grouping(one) for one in fields if one.is_year), *years][:MOST_DATES]
     return [*years, *(Grouping(one) for one in fields if _has_repeats(one) and not one.is_year)][:MOST_FACETS]
@@ -71,8 +74,9 @@ def _has_repeats(field: Field) -> bool:
 
 def count_values(version: Version, wish: Wish, grouping: Grouping, size: int) -> Result:
     """Count the rows by the values of a column, as if none of these had been chosen: each could be chosen next."""
+    mark = wish.mark if wish.omits_totals else None
     if grouping.part != MONTH:
         wish = wish.release(grouping.field, set(Test) - {Test.CONTAINS})
     order = f"-{grouping.key}" if grouping.part == YEAR or grouping.field.is_year else ""
-    asked = Wish(wish.words, wish.conditions, (grouping,), order=order, size=size)
+    asked = Wish(wish.words, wish.conditions, (grouping,), order=order, size=size, mark=mark)
     return ask_version(version, asked.make_question())

@@ -11,7 +11,7 @@ from django.utils.text import Truncator
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer import vocab
-from tequio.catalogue.explorer.fields import Field, is_instant, read_period, read_truth
+from tequio.catalogue.explorer.fields import Field, find_total_mark, is_instant, read_period, read_truth
 from tequio.catalogue.explorer.vocab import BY_COUNT, BY_MEASURE, DISTINCT, MEASURES, PARTS, TESTS, Holds, Test
 from tequio.catalogue.explorer.wish import Condition, Grouping, Measuring, Wish
 from tequio.kit.text import visible
@@ -48,7 +48,7 @@ class WishReader:
             except _Wrong as wrong:
                 self.problems += [str(wrong)] if len(self.problems) < _LISTED else []
         conditions = tuple(Condition(*which, values) for which, values in self._conditions.items())
-        self.wish = Wish(conditions=conditions, **self._read)
+        self.wish = Wish(conditions=conditions, mark=find_total_mark(fields), **self._read)
         if self.wish.is_grouped:
             self.wish = replace(self.wish, after="", before="")
 

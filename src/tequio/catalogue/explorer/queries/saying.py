@@ -48,6 +48,16 @@ def say_search(wish: Wish) -> str:
 
 def say_answer(wish: Wish, found: int, total: int) -> str:
     """Say which rows are shown, or what is computed of them."""
+    said = _say_rows(wish, found, total)
+    return f"{said} {say_omitted()}" if wish.omits_totals else said
+
+
+def say_omitted() -> str:
+    """Say that the totals among the rows are in no figure."""
+    return _("Rows that are totals of others are left out.")
+
+
+def _say_rows(wish: Wish, found: int, total: int) -> str:
     counts = {"found": f"{found:,}", "total": f"{total:,}"}
     if wish.is_narrowed:
         clauses = [*[say_search(wish)] * bool(wish.words), *map(say_condition, wish.conditions)]
@@ -55,6 +65,8 @@ def say_answer(wish: Wish, found: int, total: int) -> str:
             "%(found)s of %(total)s row, where %(clauses)s", "%(found)s of %(total)s rows, where %(clauses)s", total
         )
         rows = says % (counts | {"clauses": list_words(clauses, _("and"))})
+    elif wish.omits_totals:
+        rows = ngettext("%(found)s of %(total)s row", "%(found)s of %(total)s rows", total) % counts
     else:
         rows = ngettext("the table's %(total)s row", "the table's %(total)s rows", total) % counts
     if not wish.is_grouped:

@@ -14,7 +14,7 @@ from tequio.catalogue.explorer.chart import draw_bars
 from tequio.catalogue.explorer.fields import Field
 from tequio.catalogue.explorer.queries.reading import LONGEST
 from tequio.catalogue.explorer.queries.saying import say_condition, say_search
-from tequio.catalogue.explorer.vocab import DISTINCT, MEASURES, MONTH, PARTS, TESTS, YEAR, Holds, Test
+from tequio.catalogue.explorer.vocab import DISTINCT, MEASURES, MONTH, NO, PARTS, TESTS, YEAR, YES, Holds, Test
 from tequio.catalogue.explorer.wish import Condition, Grouping, Measuring, Wish
 from tequio.catalogue.models import Version
 
@@ -38,6 +38,20 @@ class Controls:
     def link_filter(self, field: Field) -> str:
         """Return the address at which a column's filter is open."""
         return self.wish.change().write_address(self.path, (vocab.EDIT, field.key))
+
+    def link_totals(self) -> str:
+        """Return the address of the totals that an answer leaves out; "" if it leaves out none."""
+        wish = self.wish
+        return (
+            self.link(wish.regroup().narrow(Condition(wish.mark, Test.IS, (YES,))))
+            if wish.mark and wish.omits_totals
+            else ""
+        )
+
+    def spell_omission(self) -> Wish:
+        """Return the wish with the condition that it implies, for programs: their sorted rows keep the totals."""
+        wish = self.wish
+        return wish.narrow(Condition(wish.mark, Test.IS, (NO,))) if wish.mark and wish.omits_totals else wish
 
     def list_chips(self) -> list[dict[str, str]]:
         """Return what narrows the rows, each with the address without it."""

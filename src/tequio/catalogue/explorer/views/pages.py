@@ -38,9 +38,9 @@ from tequio.web.page import page
 class Row(list[tuple[str, str, str]]):
     """The cells of a row, with the address of its own page."""
 
-    def __init__(self, cells: Iterable[tuple[str, str, str]], url: str) -> None:
+    def __init__(self, cells: Iterable[tuple[str, str, str]], url: str, is_total: bool = False) -> None:
         super().__init__(cells)
-        self.url = url
+        self.url, self.is_total = url, is_total
 
 
 @require_safe
@@ -79,9 +79,12 @@ def _offer_ways(controls: Controls) -> dict[str, Any]:
         "views": controls.list_views(),
         "steps": keep_used(one for some in queries.next_steps.ask(controls.version, wish) for one in some),
         "rows_url": controls.link(wish.regroup()),
+        "totals_url": controls.link_totals(),
         "first_url": controls.link(wish.change()),
         "link": settings.BASE_URL + controls.link(wish),
-        "json_url": wish.write_address(address_of("catalogue:answer", *map(str, controls.version.address))),
+        "json_url": controls.spell_omission().write_address(
+            address_of("catalogue:answer", *map(str, controls.version.address))
+        ),
         **controls.describe_forms(),
     }
 
@@ -112,14 +115,16 @@ def _show_rows(controls: Controls) -> dict[str, Any]:
     size = min(wish.size or vocab.PAGE, max(1, vocab.MOST_CELLS_SHOWN // len(fields)))
     # Where all are shown it asks as a program does, and the two share their marks of pages.
     is_all = len(fields) == len(controls.fields) and not wish.columns
-    answer = ask_version(controls.version, replace(wish, columns=() if is_all else fields, size=size).make_question())
+    asked = tuple(dict.fromkeys([*fields, *filter(None, [wish.mark])]))
+    answer = ask_version(controls.version, replace(wish, columns=() if is_all else asked, size=size).make_question())
+    marked = [bool(wish.mark and row[asked.index(wish.mark)]) for row in answer.rows]
     return {
         "shown": fields,
         "is_partly_shown": not (wish.columns or is_all),
         "headings": [_make_heading(controls, one.label, one.key, one.is_amount, one.unit) for one in fields],
         "rows": [
-            Row(map(_show_cell, fields, row, strict=False), link_row(controls.version, number))
-            for row, number in zip(answer.rows, answer.numbers, strict=True)
+            Row(map(_show_cell, fields, row, strict=False), link_row(controls.version, number), is_total)
+            for row, number, is_total in zip(answer.rows, answer.numbers, marked, strict=True)
         ],
         "previous_url": answer.before and controls.link(wish.change(before=answer.before)),
         "next_url": answer.after and controls.link(wish.change(after=answer.after)),

@@ -24,6 +24,7 @@ from tequio.record.actions import audit
 from tequio.tables.limits import Unreadable
 from tequio.tables.personal.decisions import parse
 from tequio.tables.reading.sheet import ALL_SHEETS
+from tequio.tables.totals.choice import Totals
 
 
 @transaction.atomic
@@ -43,13 +44,18 @@ def decide_upload(*, upload: Upload, decisions: Sequence[Mapping[str, Any]], act
 
 
 @transaction.atomic
-def recheck_upload(*, upload: Upload, sheet: str = "", actor: Actor, at: datetime) -> Upload:
-    """Have a file checked again; of a workbook, another sheet if one is named, or ALL_SHEETS of its table."""
+def recheck_upload(*, upload: Upload, sheet: str = "", actor: Actor, at: datetime, totals: str | None = None) -> Upload:
+    """Have a file checked again; of a workbook, another sheet if one is named, or ALL_SHEETS of its table.
+
+    `totals` is a word of `Totals`; without it, what was chosen stays.
+    """
     upload = _require_upload(upload)
     require(policies.can_recheck_upload(actor, upload))
     if sheet and sheet not in (*upload.report.get("sheets", ()), ALL_SHEETS):
         raise Refused("sheet", _("Choose one of its sheets."))
-    upload.sheet = sheet or upload.sheet
+    if totals not in (None, *Totals):
+        raise Refused("totals", _("Choose what becomes of the totals."))
+    upload.sheet, upload.totals = sheet or upload.sheet, upload.totals if totals is None else totals
     return _ask_check(upload, actor, at)
 
 

@@ -54,7 +54,7 @@ def find_precedent(upload: Upload) -> dict[str, Any]:
         return {}
     published = earlier.filter(stage=Stage.PUBLISHED).values_list("version__standing", flat=True).first()
     decisions = [one for one in last.decisions if one["do"] not in ("keep", OFFICIALS) or published != Standing.ERASED]
-    return {"sheet": last.sheet, "decisions": decisions, "seen": last.seen}
+    return {"sheet": last.sheet, "decisions": decisions, "seen": last.seen, "totals": last.totals}
 
 
 def left_uploads(at: datetime) -> QuerySet[Upload]:

@@ -11,6 +11,7 @@ from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.uploads.vocab import ADVICE, FAMILIES, Stage
 from tequio.catalogue.vocab import choose_sentence, tell_score
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE
+from tequio.tables.totals.choice import CODES
 
 
 def list_findings(upload: Upload) -> list[dict[str, Any]]:
@@ -40,6 +41,7 @@ def describe_report(upload: Upload) -> dict[str, Any]:
         "faults": faults,
         "notes": [one for one in kept if one["severity"] == "note"],
         "scores": scores,
+        "totals": next((one for one in findings if one["code"] in CODES.values()), None),
     }
 
 

@@ -98,10 +98,11 @@ def decide(request: Request, public_id: str, upload_id: str) -> HttpResponse:
 @login_required
 @require_POST
 def recheck(request: Request, public_id: str, upload_id: str) -> HttpResponse:
-    """Have a file checked again, on the sheet that was chosen."""
+    """Have a file checked again, on the sheet that was chosen, or with its totals as was chosen."""
     upload = _find_upload(request, public_id, upload_id)
     with showing_refusals(request):
-        actions.recheck_upload(upload=upload, sheet=request.POST.get("sheet", ""), actor=request.actor, at=now())
+        sheet, totals = request.POST.get("sheet", ""), request.POST.get("totals")
+        actions.recheck_upload(upload=upload, sheet=sheet, totals=totals, actor=request.actor, at=now())
     return redirect(upload)
 
 

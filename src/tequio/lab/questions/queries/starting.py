@@ -8,7 +8,7 @@ from dataclasses import replace
 from django.utils.translation import gettext as _
 from django.utils.translation import pgettext
 
-from tequio.catalogue.explorer.queries import Grouping, Measuring, Wish, choose_facets, make_fields
+from tequio.catalogue.explorer.queries import Grouping, Measuring, Wish, choose_facets, find_total_mark, make_fields
 from tequio.catalogue.explorer.vocab import MONTH, SIZE, Holds
 from tequio.catalogue.models import Column, Version
 from tequio.kit.route import address_of
@@ -34,6 +34,7 @@ def list_columns(columns: Sequence[Column]) -> list[tuple[str, str, Column]]:
 
 def spell_wish(wish: Wish, columns: Sequence[Column]) -> str:
     """Write what was clicked as SQL that gives the same answer."""
+    wish = replace(wish, mark=find_total_mark(make_fields(columns)))
     question, types = replace(wish.make_question(), size=wish.size), {one.name: one.type for one in columns}
     taken = {one.lower() for one in types}
 
