@@ -347,3 +347,13 @@ def test_a_liaison_watches_the_check_decides_and_publishes(world: Any, visit: Vi
 
     page.get_by_text("La versión 1 quedó publicada.").wait_for()
     assert [one.name for one in Version.objects.get(number=1).columns.all()] == ["programa", "monto"]
+
+
+@pytest.mark.soak
+def test_a_change_that_cannot_be_seen_is_spelled_out(world: Any) -> None:
+    publish(world, check(world, "id,obra,tipo\n1,Red de agua,a\n2,Parque,b\n"))
+
+    page = read_page(world, check(world, "id,obra,tip\u043e\n1,Red de\u00a0agua,a\n2,Parque,b\n"))
+
+    assert "se distingue por: un espacio de no separación (U+00A0)." in page
+    assert "se distingue por: una letra cirílica (U+043E)." in page
