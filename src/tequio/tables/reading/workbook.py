@@ -91,7 +91,7 @@ class Book:
 
     def read_tab(self, tab: Tab, *, below: Sheet | None = None) -> Sheet | None:
         """Begin one more sheet, None if it is empty. `below` is the sheet whose table it goes on, without a header."""
-        return _begin(self._package, self.reader, tab, below and below.margins, is_last=False)
+        return _begin(self._package, self.reader, tab, below.margins if below else None, is_last=False)
 
     def describe_tabs(self, tab: Tab, joined: Collection[Tab] = (), *, is_chosen: bool) -> list[Finding]:
         """Say which other sheets there are; unless one `is_chosen`, also those whose rows the table lacks."""

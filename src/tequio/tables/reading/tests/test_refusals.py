@@ -46,7 +46,7 @@ def test_the_quick_reader_leaves_odd_json_to_the_careful_one(tmp_path: Path) -> 
 
 
 @pytest.mark.parametrize(
-    "bound", ["package._MOST_PARTS", "xlsx._MOST_FORMATS", "xlsx._MOST_SPANS", "ods._MOST_SPANS", "odstyles._MOST"]
+    "bound", ["package._MOST_PARTS", "xlsx._MOST_FORMATS", "xlsxparts._MOST_SPANS", "ods._MOST_SPANS", "odstyles._MOST"]
 )
 def test_a_workbook_of_too_many_parts_styles_or_merged_cells(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, bound: str
