@@ -17,9 +17,10 @@ from operator import add, attrgetter, itemgetter, lt
 from tequio.tables.totals.figures import ONE
 
 CALLED, NAMED = "T", "N"  # in a shape: a total's word, or no word at all; and what data is called too (“Hidalgo”)
-_OF_WORD, _OF_SHAPE = 13, 4  # bits that these add
-_CLOSE = 5  # bits of a sum that is not exact, at least; and of one that nothing else speaks for
-_ENOUGH, _ALONE = 14, 22  # bits of all totals of a table, and of some that account for little of it
+_OF_WORD, _OF_SHAPE = 13, 5  # bits that these add
+_CLOSE, _BARE = 5, 3  # bits of a sum that is inexact or has no shape, at least; and the same in a table of few rows
+_FEW = 100
+_WHOLE, _ENOUGH, _ALONE = 11, 14, 22  # bits of totals that account for all rows of a table, for most, and for few
 _MOSTLY, _NEARLY_ALL = 0.6, 0.8
 
 Line = tuple[int, str, tuple[int, ...]]  # a rowid, its shape, and its amounts
@@ -38,6 +39,8 @@ class Block:
 def find_blocks(lines: Sequence[Line]) -> tuple[float, set[int]]:
     """Return how much speaks for the totals of some lines, and their rowids."""
     blocks = _believe_blocks(lines, Stack(lines).read())
+    if not blocks and len(lines) <= _FEW:  # round amounts have few digits that can agree
+        blocks = _believe_blocks(lines, Stack(lines, least=_BARE).read())
     if not blocks:
         return 0, set()
     shapes = _choose_shapes(lines, blocks, _NEARLY_ALL, spare=1)
@@ -47,7 +50,7 @@ def find_blocks(lines: Sequence[Line]) -> tuple[float, set[int]]:
     if taken.difference(one.total for one in blocks) or (
         is_shaped and {lines[one.total][1] for one in blocks} - shapes
     ):
-        blocks = _believe_blocks(lines, Stack(lines, taken, _ENOUGH if is_shaped else _CLOSE).read()) or blocks
+        blocks = _believe_blocks(lines, Stack(lines, taken, _ENOUGH if is_shaped else _BARE).read()) or blocks
     return sum(one.bits for one in blocks), {lines[one.total][0] for one in blocks}
 
 
@@ -155,7 +158,10 @@ def _believe_blocks(lines: Sequence[Line], blocks: Sequence[Block]) -> list[Bloc
     }
     for one in filter(attrgetter("bits"), blocks):
         weights[lines[one.total][1]] += one.bits
-    if sum(weights.values()) >= _ENOUGH and _is_covered(lines, [one for one in blocks if one.is_exact]):
+    exact = [one for one in blocks if one.is_exact]
+    if sum(weights.values()) >= _ENOUGH and _is_covered(lines, exact):
+        return list(blocks)
+    if len(exact) > 1 and sum(one.bits for one in exact) >= _WHOLE and _is_covered(lines, exact, 1):
         return list(blocks)
     sure = set()
     for shape in shapes & set(weights):
@@ -165,13 +171,13 @@ def _believe_blocks(lines: Sequence[Line], blocks: Sequence[Block]) -> list[Bloc
     return [one for one in blocks if lines[one.total][1] in sure]
 
 
-def _is_covered(lines: Sequence[Line], blocks: Sequence[Block]) -> bool:
+def _is_covered(lines: Sequence[Line], blocks: Sequence[Block], share: float = _MOSTLY) -> bool:
     covered, end = 0, len(lines)
     for one in reversed(blocks):
         if one.total < end:
             covered += sum(any(line[2]) for line in lines[one.first : one.total + 1])
             end = one.first
-    return covered >= _MOSTLY * sum(any(line[2]) for line in lines)
+    return covered >= share * sum(any(line[2]) for line in lines)
 
 
 def _choose_shapes(lines: Sequence[Line], blocks: Sequence[Block], share: float, spare: int = 0) -> set[str]:

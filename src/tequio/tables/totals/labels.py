@@ -25,10 +25,19 @@ def list_labels(table: Figures) -> Iterator[tuple[Label, str]]:
     """Yield the words that may stand for all the others of their column, the rarest first."""
     for one in table.labels:
         folded = Counter[str]()
-        for text, times in Counter(one.seen).items():
+        for text, times in Counter([*one.seen, *_find_unseen(table, one)]).items():
             if len(text) < 50 and words.MAY_BE_TOTAL.fullmatch(label := words.fold_label(text)):
                 folded[label] += times
         yield from ((one, label) for label, _times in reversed(folded.most_common(_MOST)))
+
+
+def _find_unseen(table: Figures, column: Label) -> list[str]:
+    """Return the words for a whole in a column of places of a long table: sorted by name, it stands anywhere."""
+    if table.last <= len(column.seen) or not _DIVIDES.search(column.called) or column.seen[0][-1].isdigit():
+        return []
+    different = f"(SELECT DISTINCT {column.cell} AS said FROM data)"
+    asked = f"SELECT said FROM {different} WHERE {words.match_sql('said', words.WHOLE)} ORDER BY 1 LIMIT {_MOST}"
+    return [one for (one,) in table.ask(asked)]
 
 
 def find_by_label(table: Figures, column: Label, label: str, found: Collection[int]) -> set[int]:

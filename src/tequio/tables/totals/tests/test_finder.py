@@ -13,6 +13,7 @@ from tequio.tables.tests.reading_text import read_file
 from tequio.tables.totals.finder import find_totals
 from tests.chance import dice
 
+PLACES = [f"Pueblo {one}{other},7" for one in "abcdefghijklmnopqrst" for other in "abcdefghijklmnopqrst"]
 # A row that begins with “>” is a total.
 TABLES = {
     "a word in the third column": "a,m,mes,n¶1,A,ene,2¶1,A,feb,5¶>1,A,Total,7¶1,B,ene,1¶1,B,feb,8¶>1,B,Total,9",
@@ -33,6 +34,8 @@ TABLES = {
     "¶31,001,0003,Kaní,3¶>31,001,9998,Localidades de una vivienda,3",
     "small localities that are not listed": "MUN,LOC,n¶>001,0000,65¶001,0001,40¶001,0002,22¶001,9998,3",
     "the country among rates": "municipio,tasa¶Ures,2.5¶>República Mexicana,4.1¶Naco,7.2¶Altar,3",
+    "round chapters": "capítulo,monto¶>1000,1500000¶1100,1000000¶1200,500000¶>2000,300000¶2100,200000¶2200,100000",
+    "the country among many": "municipio,n¶" + "¶".join([*PLACES[:50], ">República Mexicana,2800", *PLACES[50:]]),
     "a firm": "empresa,monto¶Cable,10¶Fibra,20¶Total Play,30¶Radio,5",
     "postal codes": "cp,casos¶01000,5¶01010,9¶01020,3¶01030,8",
     "places that are unknown": "cve_ent,entidad,n¶00,No especificado,5¶01,Aguascalientes,9¶06,Colima,3¶99,Otro,1",
