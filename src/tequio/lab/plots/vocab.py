@@ -46,6 +46,7 @@ class Sheet:
     rows: Sequence[Sequence[Any]]
     is_cut: bool = False
     territory: str = ""
+    notes: tuple[str, ...] = ()
 
 
 @dataclass(frozen=True)

@@ -24,6 +24,7 @@ NATIONAL = """ENTIDAD,MUN,NOM_MUN,año,POBTOT,es_total
 19,39,Monterrey,2020,200,false
 19,39,Monterrey,2010,150,false
 8,37,Juárez,2020,300,false
+8,37,Juárez,2020,300,true
 8,19,Chihuahua,2020,61,false
 8,999,No especificado,2020,9,false
 """
@@ -52,6 +53,10 @@ def test_a_national_table_is_drawn_by_its_keys_without_totals_and_can_be_cut_to_
     assert (states.shape, ranking.title) == ("mapa", "Población total por municipio, donde año es 2020")
     assert read_table(ranking.table)[1::3] == [("Juárez, Chih.", "300"), ("Juárez, NL", "30")]
     assert version.columns.get(name="POBTOT").summary["most"] == "400"
+    clicked = draw_figure(Asking(version, "agrupar=NOM_MUN&medir=POBTOT.suma"))
+    assert dict(read_table(clicked.table)).keys().isdisjoint({"República Mexicana"})
+    assert all("Quedan fuera las filas que son totales" in one for one in (page, clicked.plot))
+    assert "WHERE NOT es_total" in Client().get(Asking(version).address("lab:ask")).text
 
 
 def test_the_maker_begins_with_the_keys_and_shows_their_names(world, at):

@@ -12,6 +12,7 @@ from django.utils.safestring import SafeString
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer.queries import Grouping
+from tequio.catalogue.explorer.queries.saying import say_omitted
 from tequio.catalogue.models import Version
 from tequio.lab.charts.models import Chart
 from tequio.lab.charts.queries.areas import find_areas, find_own_state, is_total, may_say_area, name_area, name_level
@@ -112,7 +113,7 @@ def _make_sheet(asking: Asking, answer: Answer, state: str) -> Sheet:
     if (wish := answer.wish) and wish.is_grouped:
         labels = [*map(lower_label, wish.groups), lower_label(wish.measure) if wish.measure else _("Number of rows")]
         columns = tuple(replace(one, label=str(label)) for one, label in zip(columns, labels, strict=True))
-    return Sheet(columns, answer.rows, answer.is_cut, state)
+    return Sheet(columns, answer.rows, answer.is_cut, state, (say_omitted(),) if wish and wish.omits_totals else ())
 
 
 def _write_figure(asking: Asking, kind: Kind | None, visitor: str) -> bytes:

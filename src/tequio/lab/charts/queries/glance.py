@@ -13,9 +13,9 @@ from django.utils.text import capfirst
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer.queries import Condition, Measuring, Wish
-from tequio.catalogue.explorer.queries.saying import round_figure, say_condition
+from tequio.catalogue.explorer.queries.saying import round_figure, say_condition, say_omitted
 from tequio.catalogue.models import Version
-from tequio.catalogue.queries.copies import ask_version, read_version
+from tequio.catalogue.queries.copies import ask_version, list_types, read_version
 from tequio.catalogue.reading.queries.quantities import Quantity
 from tequio.kit.text import fold
 from tequio.lab.charts.queries.areas import Areas, find_areas, find_own_state, is_total, name_area, name_level
@@ -31,8 +31,9 @@ from tequio.lab.questions.queries import Answer
 from tequio.lab.questions.queries.headings import head_figures
 from tequio.tables.mexico.areas import COUNTRY
 from tequio.tables.mexico.inegi import BY_KEY, USUAL_NAMES
-from tequio.tables.query.question import Group, Measure, Question
+from tequio.tables.query.question import Filter, Group, Measure, Question
 from tequio.tables.query.refused import Refused
+from tequio.tables.totals.name import find_mark
 from tequio.web.problems import Unavailable
 
 LEADERS = 10
@@ -92,6 +93,7 @@ def _draw_areas(version: Version, areas: Areas, state: str) -> dict[str, Any] | 
         "state": state,
         "own": own,
         "unplaced": unplaced,
+        "omitted": say_omitted() if find_mark(list_types(version).items()) else "",
     }
 
 
@@ -100,6 +102,8 @@ def _add_up(version: Version, areas: Areas, quantity: Quantity | None, limits: S
     added = (quantity.months or (quantity.field,)) if quantity else ()
     measures = [Measure("count"), *(Measure(way, one.name) for one in added for way in ("sum", "count"))]
     filters = tuple(each for one in limits for each in one.list_filters())
+    mark = find_mark(list_types(version).items())
+    filters += (Filter(mark, "ne", (True,)),) if mark else ()
     groups = tuple(Group(one.name) for one in areas.fields)
     sums: Sums = defaultdict(lambda: [0, 0])
     unplaced = 0

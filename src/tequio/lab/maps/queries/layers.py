@@ -157,6 +157,7 @@ def search_rows(layer: Opened, words: str, start: int, size: int) -> tuple[int, 
         order = (Sort(amount, is_descending=True),) if amount else ()
         asked = Question(
             names,
+            filters=layer.own.parts,
             words=tuple(words.split()[:MOST_WORDS]),
             searched=texts,
             sort=order,

@@ -13,6 +13,7 @@ from django.utils.translation import get_language, ngettext
 from django.utils.translation import gettext as _
 
 from tequio.catalogue.explorer.queries import Field
+from tequio.catalogue.explorer.queries.saying import say_omitted
 from tequio.catalogue.maps.queries import Box, meets_box
 from tequio.catalogue.maps.queries.drawing import APART, Drawable, Frame, choose_ruler, survey_places, trace_places
 from tequio.catalogue.maps.queries.pictures import NOTE, TEXT, TITLE, Lines
@@ -243,6 +244,7 @@ def _name_place(layer: Opened, place: Drawable) -> str:
 def _say_layer(layer: Opened, places: list[Drawable], marks: Any, numbers: list[int]) -> str:
     """Say what somebody would who looks at it: how many, and where there is most and least."""
     said = ngettext("%(n)s place.", "%(n)s places.", len(places)) % {"n": f"{len(places):,}"}
+    said += f" {say_omitted()}" if layer.own and layer.own.mark else ""
     by = layer.fields.get(layer.told["column"])
     if not by or len(marks) == 1:
         return said

@@ -104,6 +104,7 @@ def read_figures(sheet: Sheet) -> Figures:
         figures.notes.insert(0, _("The answer has more rows: only the first ones are used here."))
     if 0 < len(rows) < len(given):
         figures.notes.append(_("Rows called “Total” are not drawn."))
+    figures.notes += sheet.notes
     return figures
 
 
