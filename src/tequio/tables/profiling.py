@@ -129,7 +129,7 @@ class Profile:
             common=tuple(counted[:MOST_COMMON]),
             spellings=spellings,
             ways=self.ways.get(name, ()),
-            misspelt=sum(times[one] for ways in spellings for one in ways if one.strip() != ways[0].strip()),
+            misspelt=sum(times[one] for ways in spellings for one in ways[1:]),
         )
 
 

@@ -41,6 +41,7 @@ def read_table(html):
     return re.findall(r'<td>([^<]*)</td><td class="r">([^<]*)</td>', html)
 
 
+@pytest.mark.slow
 def test_a_national_table_is_drawn_by_its_keys_without_totals_and_can_be_cut_to_a_state(world, at):
     version = worlds.publish_data(world, at, NATIONAL)
     page = Client().get(version.dataset.get_absolute_url(), {"estado": "08"}).text
@@ -52,6 +53,8 @@ def test_a_national_table_is_drawn_by_its_keys_without_totals_and_can_be_cut_to_
     assert read_table(states.table) == [("Aguascalientes", "400"), ("Chihuahua", "361"), ("Nuevo León", "230")]
     assert (states.shape, ranking.title) == ("mapa", "Población total por municipio, donde año es 2020")
     assert read_table(ranking.table)[1::3] == [("Juárez, Chih.", "300"), ("Juárez, NL", "30")]
+    buttons = re.findall(r'/datos\.([\w.]*csv)" rel="nofollow">([^<]*)<', page)
+    assert buttons[:2] == [("excel.csv", "CSV"), ("csv", "CSV exacto")]
     assert version.columns.get(name="POBTOT").summary["most"] == "400"
     clicked = draw_figure(Asking(version, "agrupar=NOM_MUN&medir=POBTOT.suma"))
     assert dict(read_table(clicked.table)).keys().isdisjoint({"República Mexicana"})
@@ -86,6 +89,11 @@ NL = [("Monterrey", "7"), ("Apodaca", "5")]
                 ("id_municipio,municipio,casos\n1,MONTERREY,7\n2,APODACA,5", "mapa", NL),
                 ("cve_mun,tasa\n19039,6.5\n19039,7.5\n19006,5.0", "mapa", NL),
                 ('municipio,casos\n"Aldamas, Los",7\nApodaca,5', "mapa", [("Los Aldamas", "7"), NL[1]]),
+                (
+                    "municipio,tema,casos\nMonterrey,Agua,3\n,Luz,2\n,Agua,1\nApodaca,Luz,3\n,Agua,3",
+                    "barras",
+                    [("Agua", "7"), ("Luz", "5")],
+                ),
                 ("cve_ent,casos\n9,7\n15,5", "mapa", [("Ciudad de México", "7"), ("Estado de México", "5")]),
                 ("clave,concepto,monto\n1001,Agua,7\n1002,Luz,5", "barras", [("Agua", "7"), ("Luz", "5")]),
                 ("tema,moneda,monto\nAgua,MXN,7\nLuz,MXN,5\nLuz,USD,9", "barras", [("Agua", "7"), ("Luz", "5")]),

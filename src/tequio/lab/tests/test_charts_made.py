@@ -73,12 +73,13 @@ def publish(world: Any, at: datetime) -> Chart:
 @pytest.mark.parametrize(
     ("text", "title"),
     [
-        (worlds.REPORTS, "Suma de reportes por mes de fecha"),
+        (worlds.REPORTS, "Suma de costo por municipio"),
+        ("fecha,reportes\n2023-01-15,3\n2023-02-15,8\n", "Suma de reportes por mes de fecha"),
         (CENSUS, "Suma de habitantes por anio"),
         ("folio,tema,edad\n1,Agua,30\n2,Agua,41\n3,Luz,52\n", "Número de filas por tema"),
         ("zona,tasa\nNorte,1.5\nSur,2.5\n", "Promedio de tasa por zona"),
     ],
-    ids=["days", "years", "records", "rates"],
+    ids=["places", "days", "years", "records", "rates"],
 )
 def test_a_good_chart_is_there_before_anything_is_chosen(world: Any, at: datetime, text: str, title: str) -> None:
     page = read(make(world, at, text))

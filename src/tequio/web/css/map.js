@@ -145,7 +145,7 @@
 
   // The outlines beneath the drawing, taken back to degrees.
   function addGround(map) {
-    const [left, top, across, down] = holder.querySelector("figure svg").dataset.degrees?.split(" ").map(Number) ?? [];
+    const [left, top, across, down] = holder.querySelector("figure svg")?.dataset.degrees?.split(" ").map(Number) ?? [];
     const place = ([, x, y]) => [left + x * across, top + y * down];
     const rings = [...holder.querySelectorAll(".ground")].flatMap((one) => one.getAttribute("d").split("M").slice(1));
     const coordinates = rings.map((ring) => [...ring.matchAll(/(-?\d+) (-?\d+)/g)].map(place)).map((ring) => [...ring, ring[0]]);

@@ -45,8 +45,11 @@ class Quantity:
     months: tuple[Field, ...] = ()
 
 
-def choose_quantity(columns: Sequence[Column], title: str = "") -> Quantity | None:
-    """Return the main quantity: one that is mostly filled, that the `title` names, that adds up, the first."""
+def choose_quantity(columns: Sequence[Column], title: str = "", until: int = 9999) -> Quantity | None:
+    """Return the main quantity: one that is mostly filled, that the `title` names, that adds up, the first.
+
+    Of columns that are called by years, the last `until` some year: later ones are forecasts.
+    """
     fields, asked = make_fields(columns), {one for one in words(title).split() if len(one) > 4}
     found = [pair for pair in zip(columns, fields, strict=True) if _is_quantity(*pair)]
     rows = max((one.filled for one in fields), default=0)
@@ -57,7 +60,7 @@ def choose_quantity(columns: Sequence[Column], title: str = "") -> Quantity | No
         year = max(map(int, re.findall(r"\b(?:19|20)\d\d\b", said)), default=0)
         is_sum = _adds_up(*pair)
         named = (asked.isdisjoint(said.split()), not is_sum, not _MAIN.search(said), "total" not in said)
-        return pair[1].filled < rows / 2, *named, not _SUMMED.search(said), -year
+        return pair[1].filled < rows / 2, *named, not _SUMMED.search(said), year > until, -year
 
     if not found:
         return None

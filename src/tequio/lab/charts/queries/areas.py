@@ -122,7 +122,9 @@ class _Search:
     def __init__(self, version: Version) -> None:
         self.version, columns = version, list(version.columns.all())
         self.roles = {one.name: one.role for one in columns}
-        self.fields = [one for one in make_fields(columns) if one.holds in (Holds.TEXT, Holds.NUMBER) and one.filled]
+        # A place that stands only in the first row of its block would get only that row's figure.
+        filled = (one for one in make_fields(columns) if 2 * one.filled > version.rows)
+        self.fields = [one for one in filled if one.holds in (Holds.TEXT, Holds.NUMBER)]
 
     def find(self) -> Areas | None:
         state = self._find_state()

@@ -36,7 +36,11 @@ _YEARS_OF_MONTHS = 4
 
 def find_quantity(version: Version) -> Quantity | None:
     """Return the main quantity of a version."""
-    return choose_quantity(list(version.columns.all()), version.dataset.title)
+    return choose_quantity(list(version.columns.all()), version.dataset.title, _find_year(version))
+
+
+def _find_year(version: Version) -> int:
+    return (version.published_at or version.created_at).year
 
 
 def choose_chart(version: Version, wish: Wish, areas: Areas | None) -> Wish:
@@ -47,7 +51,7 @@ def choose_chart(version: Version, wish: Wish, areas: Areas | None) -> Wish:
     fixed = find_fixed(wish)
     if areas and not areas.is_finer and (last := areas.fields[-1]) not in fixed and (last.distinct or 0) > 1:
         groups = tuple(Grouping(one) for one in areas.fields)
-    elif axis := _choose_axis(version, fixed, has_figures=bool(measure)):
+    elif axis := _choose_axis(version, fixed | ({measure.field} if measure else set()), has_figures=bool(measure)):
         groups = (axis,)
     else:
         return wish
@@ -58,7 +62,7 @@ def choose_chart(version: Version, wish: Wish, areas: Areas | None) -> Wish:
 
 def list_limits(version: Version, quantity: Quantity) -> Iterator[Condition]:
     """Yield what keeps a sum true: the last year that has figures, and the commonest currency or indicator."""
-    has_period, year = False, version.published_at.year if version.published_at else 0
+    has_period, year = False, _find_year(version)
     for field in make_fields(version.columns.all()):
         said, is_text = spell_field(field), field.holds == Holds.TEXT
         if not 1 < (field.distinct or 0) < field.filled:
@@ -93,8 +97,8 @@ def _choose_axis(version: Version, fixed: set[Field], *, has_figures: bool) -> G
         return Grouping(best)
     if time := _choose_time(version, fields, has_figures=has_figures):
         return time
-    others = (one for one in fields if _repeats(one) and (one in texts or one.is_code or one.holds == Holds.TRUTH))
-    field = best or min(others, key=lambda one: (one.distinct or 0) > MOST_PARTS, default=None)
+    others = (one for one in fields if _repeats(one) and one.holds != Holds.OTHER)
+    field = best or min(others, key=lambda one: one.is_amount, default=None)
     return Grouping(field) if field else None
 
 
