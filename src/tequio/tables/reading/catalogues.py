@@ -18,7 +18,8 @@ from tequio.tables.reading.grid import GridSeen, Tab
 from tequio.tables.reading.seen import Words
 from tequio.tables.reading.sheet import Sheet
 from tequio.tables.reading.workbook import Book
-from tequio.tables.reading.xlsx import Xlsx, column_of
+from tequio.tables.reading.xlsx import Xlsx
+from tequio.tables.reading.xlsxparts import column_of
 
 OUTSIDE = "outside-catalogue"
 WORDS: Words = {

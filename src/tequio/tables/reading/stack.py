@@ -115,10 +115,10 @@ def _find_summaries(parts: Sequence[_Part]) -> list[Finding]:
     return [
         warning("sheet-of-totals", says, sheet=one.tab.name)
         for one in parts
-        if any(math.isclose(2 * one.sums.get(at, 0), total) and _varies(parts, at) for at, total in whole.items())
+        if any(math.isclose(2 * one.sums.get(at, 0), total) and _has_own_sums(parts, at) for at, total in whole.items())
     ]
 
 
-def _varies(parts: Sequence[_Part], place: int) -> bool:
+def _has_own_sums(parts: Sequence[_Part], place: int) -> bool:
     """Say whether a column's sums tell more than how many rows each sheet has, as those of a year do not."""
     return len({round(one.sums.get(place, 0) / one.rows, 6) for one in parts if one.rows}) > 1

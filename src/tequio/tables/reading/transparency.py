@@ -49,11 +49,11 @@ def read_format(book: Book, tab: Tab, sheet: Sheet, *, is_whole: bool) -> tuple[
             sheet.findings.append(_tell_missing(sheet.header[at]))
     if not children:
         return sheet, []
-    says = ngettext(
+    says_empty = ngettext(
         "The sheet %(names)s has no rows, and adds no columns.",
         "%(n)s sheets have no rows, and add no columns: %(names)s.",
     )
-    told = [note("child-empty", says, count=len(empty), names=list_names(empty))] if empty else []
+    told = [note("child-empty", says_empty, count=len(empty), names=list_names(empty))] if empty else []
     return Join(sheet, head, children, book.limits).make_sheet(told), joined
 
 

@@ -135,13 +135,8 @@ def prepare_version(
             screened.table, screened.found, into, source=source, descriptions=describe_mark(screened.found)
         )
         opened = _open_version(version, held, stack)
-        version = replace(version, findings=(*version.findings, *explain_mark(opened, screened.found)))
         columns = _mark_years(_tell_columns(version, opened), decided)
-        if not any(one["role"] == KEY for one in columns):
-            repeated = find_repeated_key(opened, [one["name"] for one in columns])
-            version = replace(version, findings=(*version.findings, *repeated))
-        formulas = find_formulas(opened, version, has_rows=not screened.is_treated)
-        version = replace(version, findings=(*version.findings, *formulas))
+        version = _inspect_version(version, opened, screened, columns)
         preview = [list(map(_cell_text, row)) for row in opened.execute(f"FROM data LIMIT {_PREVIEW}").fetchall()]
         report["proposal"] = propose_description(opened, columns, held.table.about)
         key = list(asked.key) or [one["name"] for one in columns if one["role"] == KEY]
@@ -154,6 +149,17 @@ def prepare_version(
     report |= {"preview": preview, "changes": changes, "changed": examples}
     told = tell_quality(screened, version, decided, len(marked.table.columns))
     return Prepared(into, version.id, source, version.rows, hashes, columns, told, changes, report)
+
+
+def _inspect_version(
+    version: Version, opened: engine.Readable, screened: Screened, columns: Sequence[Mapping[str, Any]]
+) -> Version:
+    """Return a version with what only its written table shows: marked totals, a key that repeats, formulas."""
+    found = [*version.findings, *explain_mark(opened, screened.found)]
+    if not any(one["role"] == KEY for one in columns):
+        found += find_repeated_key(opened, [one["name"] for one in columns])
+    found += find_formulas(opened, version, has_rows=not screened.is_treated)
+    return replace(version, findings=tuple(found))
 
 
 def list_sheets(file: Path) -> dict[str, int]:

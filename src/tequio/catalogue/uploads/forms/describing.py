@@ -13,6 +13,7 @@ from django.utils.translation import gettext_lazy as _
 from tequio.catalogue.forms.datasets import DatasetForm, list_institutions
 from tequio.catalogue.uploads.forms.receiving import FileForm
 from tequio.catalogue.uploads.models import Upload
+from tequio.catalogue.uploads.vocab import Stage
 from tequio.catalogue.vocab import LONGEST_KEYWORD, LONGEST_LINE, BySex, Frequency, Theme
 from tequio.files.queries import tidy_name
 from tequio.people.models import Institution, Jurisdiction
@@ -54,7 +55,7 @@ def make_title(name: str) -> str:
 def ask_description(data: QueryDict | None, upload: Upload) -> DatasetForm | None:
     """Return the form of a draft that nobody has described, with what its file says; nothing for any other."""
     dataset = upload.dataset
-    if upload.version is None or dataset.is_public or dataset.description:
+    if upload.stage != Stage.READY or upload.version is None or dataset.is_public or dataset.description:
         return None
     said = upload.report.get("proposal", {})
     initial = {

@@ -63,14 +63,13 @@ def show_upload(request: Request, public_id: str, upload_id: str) -> HttpRespons
     if request.headers.get("HX-Request"):
         return _tell_progress(request, upload)
     form, allowed = PublishForm(posted(request), upload), policies.can_publish_upload(request.actor, upload)
-    describing = None
-    if upload.stage == Stage.READY and (may := can_change_dataset(request.actor, upload.dataset)):
-        describing = ask_description(posted(request), upload)
-        allowed = may if describing else allowed
+    may_change = can_change_dataset(request.actor, upload.dataset)
+    if describing := ask_description(posted(request), upload) if may_change else None:
+        allowed = may_change
     if form.is_bound and not allowed:
         messages.error(request, allowed.reason)
         return redirect(upload)
-    if form.is_valid() and (done := _publish(request, upload, form, describing)):
+    if form.is_valid() and (done := _send_forms(request, upload, form, describing)):
         return done
     told = _describe_upload(request, upload) | {"describing": describing}
     answer = page(request, "catalogue/uploads/upload.html", form=form, can_publish=allowed, **told)
@@ -137,7 +136,7 @@ def download_report(request: Request, public_id: str, upload_id: str) -> HttpRes
     return answer_file("xlsx", f"revision-{upload.public_id}", workbook, is_open=False)
 
 
-def _publish(
+def _send_forms(
     request: Request, upload: Upload, form: PublishForm, describing: DatasetForm | None
 ) -> HttpResponse | None:
     """Save the description, if it was asked for, and publish; return nothing if a form has something to say."""
