@@ -87,6 +87,7 @@ def test_a_format_goes_from_the_catalogue_to_published_in_at_most_eight_clicks(w
     assert dataset.current.rows == 2
 
 
+@pytest.mark.soak
 def test_any_other_file_waits_for_its_description(world: Any) -> None:
     file = SimpleUploadedFile("solicitudes_2023.csv", worlds.REQUESTS.encode())
     world.client.post(reverse("catalogue:begin", args=["nl"]), {"file": file})

@@ -182,6 +182,7 @@ def test_a_liaison_chooses_one_way_for_the_whole_table(world: Any, visit: Visit)
     page.get_by_text("Publicar esta versión").first.wait_for()
 
 
+@pytest.mark.soak
 def test_one_button_leaves_out_what_nobody_decided_on_and_keeps_the_rest(world: Any) -> None:
     upload = check(world, write_payroll(CURP=make_curp, Celular=a_telephone))
     assert 'name="drops_rest"' in read_page(world, upload)

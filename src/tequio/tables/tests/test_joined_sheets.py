@@ -54,10 +54,12 @@ def test_each_sheets_total_is_no_data_and_is_told_with_its_sheet(tmp_path: Path)
 
 
 @pytest.mark.parametrize("first", [{"Resumen": BOTH}, {"Metas": [["Mes", "Meta"], ["Enero", 1], ["Febrero", 2]]}])
+@pytest.mark.soak
 def test_a_summary_or_another_table_is_left_out_and_told(tmp_path: Path, first: dict[str, Rows]) -> None:
     assert join(tmp_path, first | {"Enero": JANUARY, "Febrero": FEBRUARY}) == (ROWS, {"sheets-not-read": []})
 
 
+@pytest.mark.soak
 def test_a_sheet_that_adds_up_the_others_under_any_name_is_warned_of(tmp_path: Path) -> None:
     assert set(join(tmp_path, {"Enero": JANUARY, "Febrero": FEBRUARY, "Bimestre": BOTH})[1]) == {"sheet-of-totals"}
 
