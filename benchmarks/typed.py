@@ -6,6 +6,8 @@
 3. Memory: at 200 MB at most 1.25 times that at 20 MB.
 
 The sides take turns, and the best of each counts; the peer reads 100 MB once, which takes it minutes.
+
+`python -m benchmarks.typed FILE` compares only on that file, without a schema: at least 2.5 times faster.
 """
 
 from __future__ import annotations
@@ -30,6 +32,7 @@ FASTER = {20: (2.0, 4.0), 100: (8.0, 8.0)}
 FASTER_LONG = FASTER | {100: (6.0, 8.0)}
 SHEET_ROWS, BESIDE_READER, FLAT = 185_000, 1.5, 1.25
 ROUNDS = 3
+FASTER_GIVEN, ROUNDS_GIVEN = 2.5, 7
 CHECK = (str(Path(sys.executable).with_name("tequio")), "data", "check")
 _READER = "import sys, python_calamine as it; it.load_workbook(sys.argv[1]).get_sheet_by_index(0).to_python()"
 
@@ -56,6 +59,24 @@ def main() -> int:
         broken += _beside_calamine(folder)
     print("\n".join(f"BROKEN: {one}" for one in broken))
     return int(bool(broken))
+
+
+def compare_file(file: Path) -> int:
+    """Measure and judge on somebody's own file."""
+    with tempfile.TemporaryDirectory(prefix="tequio-bench-") as place:
+        if not (python := install_peer(Path(place), FRICTIONLESS)):
+            print(f"BROKEN: {FRICTIONLESS} could not be installed: NOT MEASURED")
+            return 1
+        commands = (CHECK, (str(Path(python).with_name("frictionless")), "validate"))
+        turns = [[_time_process([*one, file.name], file.parent) for one in commands] for _turn in range(ROUNDS_GIVEN)]
+    ours, theirs = map(min, zip(*turns, strict=True))
+    assert " rows, " in ours.said, ours.said
+    times = theirs.seconds / ours.seconds
+    print(
+        f"{ours.said.splitlines()[0]}: {FRICTIONLESS} {theirs.seconds:.2f} s, tequio {ours.seconds:.2f} s"
+        f" and {ours.megabytes:.0f} MB  {times:.1f} × faster (at least {FASTER_GIVEN})"
+    )
+    return int(times < FASTER_GIVEN)
 
 
 def _beside_frictionless(folder: Path, name: str, table: Table, megabytes: int) -> list[str]:
@@ -139,4 +160,4 @@ def _time_process(command: Sequence[str], folder: Path) -> Run:
 
 
 if __name__ == "__main__":
-    sys.exit(main())
+    sys.exit(compare_file(Path(sys.argv[1])) if sys.argv[1:] else main())
