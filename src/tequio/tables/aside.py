@@ -83,7 +83,7 @@ class Held:
         """Return the first, or the last, rows from one number to before another, in their order."""
         low, high = self._rowid(start), min(self._rowid(stop), self.last + 1)
         rows: list[Row] = []
-        step = most
+        step = most + 1  # `last` may lie one beyond the last row
         while low < high and len(rows) < most:  # more than once only where blank rows were deleted
             begin, end = (max(low, high - step), high) if from_end else (low, min(high, low + step))
             order = "DESC" if from_end else "ASC"
