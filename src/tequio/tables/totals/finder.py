@@ -118,5 +118,5 @@ def _tell_shape(cell: str | None, *, has_keys: bool) -> str:
     if (label := words.fold_label(text)) in words.STATES:
         return f"{NAMED}s"
     if words.MAY_BE_TOTAL.fullmatch(label):
-        return CALLED if re.fullmatch(words.WHOLE, label) else f"{NAMED}t"
+        return CALLED + NAMED * (label == words.PLACE) if re.fullmatch(words.WHOLE, label) else f"{NAMED}t"
     return f"{'u' if text.isupper() else 'l'}{len(cell or '') - len(text)}"

@@ -78,7 +78,7 @@ def _find_levels(labels: Sequence[Label]) -> dict[int, str]:
         if len(keys) < 0.8 * len(one.seen):
             continue
         digits = f"translate({one.cell}, ' ''-', '')"
-        number = f"coalesce(try_cast({one.cell} AS BIGINT), try_cast({digits} AS BIGINT))"
+        number = f"coalesce(try_cast({one.cell} AS UINTEGER), try_cast({digits} AS UINTEGER))::BIGINT"
         if level == _LOCALITY and max(map(len, keys)) <= 4:
             levels.setdefault(level, number)
         elif width := _measure_joined(one.called, keys):

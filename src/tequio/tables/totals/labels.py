@@ -42,7 +42,17 @@ def _find_unseen(table: Figures, column: Label) -> list[str]:
 
 def find_by_label(table: Figures, column: Label, label: str, found: Collection[int]) -> set[int]:
     """Return the rows that are called so, if they are totals; not those whose parts the table lacks."""
+    fullest = max(len(one.seen) for one in table.labels)
+    sparse = [one.cell for one in table.labels if len(one.seen) * 2 <= fullest]
+    # A name that is written once may stand for the empty cells below it too.
+    filled = _find_called(table, column, label, found, sparse) if column.cell in sparse else set()
+    return filled or _find_called(table, column, label, found, [])
+
+
+def _find_called(table: Figures, column: Label, label: str, found: Collection[int], sparse: Sequence[str]) -> set[int]:
     others = [one.cell for one in table.labels if one is not column]
+    above = ", ".join(f"last_value({one} IGNORE NULLS) OVER (ORDER BY rowid) AS {one}" for one in sparse)
+    rows = f"(SELECT rowid, * REPLACE ({above}) FROM data)" if sparse else "data"
     same = f"SELECT {column.cell} FROM (SELECT DISTINCT {column.cell} FROM data) WHERE "
     same += f"{words.fold_sql(column.cell)} = {quote_text(label)}"
     if found and not table.ask(f"SELECT 1 FROM data WHERE {column.cell} IN ({same}) AND {select_rest(found)} LIMIT 1"):
@@ -51,11 +61,11 @@ def find_by_label(table: Figures, column: Label, label: str, found: Collection[i
     cells += (f"hash({one}) AS by{at}" for at, one in enumerate(others))
     cells += (f"{one.value} AS amount{at}" for at, one in enumerate(table.amounts))
     table.connection.execute(
-        f"CREATE TEMP TABLE called AS SELECT {', '.join(cells)} FROM data WHERE {select_rest(found)}"
+        f"CREATE TEMP TABLE called AS SELECT {', '.join(cells)} FROM {rows} WHERE {select_rest(found)}"
     )
     try:
         by = f"hash({', '.join(_choose_shared(table, len(others))) or 0})"
-        if not _is_total(table, column, label, by):
+        if not _is_total(table, column, label, by, needs_sums=bool(sparse)):
             return set()
         asked = f"SELECT id FROM called WHERE is_whole AND {by} IN (SELECT {by} FROM called WHERE NOT is_whole)"
         return {one for (one,) in table.ask(asked)}
@@ -73,7 +83,7 @@ def _choose_shared(table: Figures, count: int) -> list[str]:
     return [f"by{at}" for at, share in enumerate(found) if share and share >= 0.5]
 
 
-def _is_total(table: Figures, column: Label, label: str, by: str) -> bool:
+def _is_total(table: Figures, column: Label, label: str, by: str, *, needs_sums: bool) -> bool:
     for at, amount in enumerate(table.amounts):
         ((groups, several, exact, bits, near, alone, above, within, most, parts),) = table.ask(_compare_groups(by, at))
         if not groups or not several:
@@ -81,6 +91,8 @@ def _is_total(table: Figures, column: Label, label: str, by: str) -> bool:
         is_whole, is_even = bool(re.fullmatch(words.WHOLE, label)), alone >= _NEARLY_ALL * groups
         if exact >= _MOSTLY * groups and (bits >= _BITS or (is_whole and is_even and bits >= 2)):
             return True
+        if needs_sums:
+            continue
         if re.fullmatch(words.SURE, label) and several >= _MOSTLY * groups:
             return True
         if not (is_whole and is_even):
@@ -91,7 +103,11 @@ def _is_total(table: Figures, column: Label, label: str, by: str) -> bool:
         ):
             return True
         is_rate = (amount.is_rate or most <= 100 * ONE) and within >= _NEARLY_ALL * groups
-        if _divides(column) and (is_rate or (is_above and is_many) or re.fullmatch(words.COUNTRY, label)):
+        if (
+            label != words.PLACE
+            and _divides(column)
+            and (is_rate or (is_above and is_many) or re.fullmatch(words.COUNTRY, label))
+        ):
             return True
     return False
 
@@ -105,7 +121,7 @@ def _compare_groups(by: str, at: int) -> str:
                 count(DISTINCT part) FILTER (NOT is_whole) AS names, sum({value}) FILTER (is_whole) AS whole,
                 sum({value}) FILTER (NOT is_whole) AS added, min({value}) FILTER (NOT is_whole) AS low,
                 max({value}) FILTER (NOT is_whole) AS high, bool_and({value} % {ONE} = 0) AS is_round
-            FROM called GROUP BY {by} HAVING whole <> 0 AND parts > 0),
+            FROM called GROUP BY {by} HAVING whole <> 0 AND added IS NOT NULL),
         compared AS (
             SELECT *, gcd(whole::HUGEINT, gcd(low, high)) AS unit,
                 least({_LEVELS}, greatest(1, round(added / whole))) AS times, abs(added - times * whole) AS off,

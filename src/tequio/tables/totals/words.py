@@ -9,6 +9,7 @@ from tequio.tables.mexico import inegi
 _ENDS = " .:=*/0123456789\u00a0"  # and the marks of footnotes
 _ACCENTS = str.maketrans("áéíóúüñ", "aeiouun")
 COUNTRY = r"estados unidos mexicanos|republica mexicana"
+PLACE = "suma"  # a municipality of Yucatán: only arithmetic makes it a total
 # These are totals whatever their numbers are.
 SURE = r"total (?:de la entidad|del estado|del municipio|del pais|de la localidad|de la alcaldia)\b.*"
 SURE += r"|(?:total|promedio) (?:nacional|estatal|municipal)|total general|gran total"
