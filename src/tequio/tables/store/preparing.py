@@ -152,7 +152,7 @@ def prepare_version(
 
 
 def _inspect_version(
-    version: Version, opened: engine.Readable, screened: Screened, columns: Sequence[Mapping[str, Any]]
+    version: Version, opened: duckdb.DuckDBPyConnection, screened: Screened, columns: Sequence[Mapping[str, Any]]
 ) -> Version:
     """Return a version with what only its written table shows: marked totals, a key that repeats, formulas."""
     found = [*version.findings, *explain_mark(opened, screened.found)]

@@ -71,7 +71,7 @@ def show_upload(request: Request, public_id: str, upload_id: str) -> HttpRespons
         return redirect(upload)
     if form.is_valid() and (done := _send_forms(request, upload, form, describing)):
         return done
-    told = _describe_upload(request, upload) | {"describing": describing}
+    told: dict[str, Any] = _describe_upload(request, upload) | {"describing": describing}
     answer = page(request, "catalogue/uploads/upload.html", form=form, can_publish=allowed, **told)
     if told["is_moving"] and request.GET.get("sola"):  # a page reloads only for whoever asked for that (WCAG 2.2.1)
         answer["Refresh"] = "5"
