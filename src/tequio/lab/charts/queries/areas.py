@@ -130,7 +130,7 @@ class _Search:
         state = self._find_state()
         called = self._select(rf"(\b|nom|cve){_MUNICIPALITY}", Role.MUNICIPALITY)
         named = next((one for one in called if not self._has_digits(one)), None)
-        by_name = named and self._place_names(state, named)
+        by_name = self._place_names(state, named) if named else None
         for one in self._propose_keys(state, called, by_name, named):
             if self._fits(one) and self._agrees(one, named) >= 0:
                 return replace(one, is_keyed=True)

@@ -55,7 +55,7 @@ def choose_chart(version: Version, wish: Wish, areas: Areas | None) -> Wish:
         groups = (axis,)
     else:
         return wish
-    taken = {one.field for one in (*groups, *wish.conditions)}
+    taken = {one.field for one in groups} | {one.field for one in wish.conditions}
     more = [one for one in list_limits(version, quantity) if one.field not in taken] if quantity else []
     return Wish(wish.words, (*wish.conditions, *more), groups, measure)
 
