@@ -127,7 +127,26 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
             found += asking.remark(name, Remark("digits-lost", SHORTENED))
     for name, beside in product(dated, besides):
         found += weekdays.find_changed(table, language, name, beside, list(besides[beside]))
+    found += _find_withheld(guessing.guesses)
     return [*found, *_find_commas(guessing.guesses), *_find_currencies(columns, guessing.guesses)]
+
+
+def _find_withheld(guesses: Mapping[str, Guess]) -> Iterator[Finding]:
+    """Say, once for all columns, where a word such as “*” or “Reservado” stood for a figure that exists."""
+    names = [
+        name
+        for name, one in guesses.items()
+        if one.reading.kind in (Kind.INTEGER, Kind.NUMBER) and any(map(words.is_withheld, one.reading.missing))
+    ]
+    says = ngettext(
+        "1 column has figures that were withheld (“*”, “Reservado”). Those cells stay empty, so its sum falls short: "
+        "%(names)s",
+        "%(n)s columns have figures that were withheld (“*”, “Reservado”). Those cells stay empty, so their sums fall "
+        "short: %(names)s",
+    )
+    if names:
+        listed = ", ".join(names[:10]) + (", …" if len(names) > 10 else "")
+        yield warning("figures-withheld", says, count=len(names), names=listed)
 
 
 def _find_commas(guesses: Mapping[str, Guess]) -> Iterator[Finding]:

@@ -153,3 +153,8 @@ def meaning_of(text: str) -> str:
 def is_answer(text: str) -> bool:
     """Tell whether a word for “no value” says why there is none."""
     return meaning_of(text) in _ANSWERS
+
+
+def is_withheld(text: str) -> bool:
+    """Tell whether a word for “no value” stands for one that exists and is not told."""
+    return meaning_of(text) in ("withheld", "*")

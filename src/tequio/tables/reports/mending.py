@@ -42,6 +42,7 @@ _WITHOUT_CELLS: Mapping[str, Says] = {
     "written-several-ways": _("Column “%(column)s”: one thing is written in several ways."),
     "merged-quantity": _("Column “%(column)s”: a figure that was merged over several cells stands only in the first."),
     "mixed-formats": _("Column “%(column)s”: its values were written in several ways."),
+    "figures-withheld": _("Some figures were withheld at the source. Their cells are empty, so sums fall short."),
     "words-for-missing": _("Column “%(column)s”: some cells came with words that may mean “no value”."),
 }
 

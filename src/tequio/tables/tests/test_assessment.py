@@ -78,6 +78,7 @@ def test_a_clean_file_gets_no_error_and_no_warning_but_of_its_people(tmp_path: P
         ("a,b\n1,x\n1,x\n2,y\n", {"rows-repeated"}),
         ("a,b\n01/02/2021,1\n03/04/2021,2\n", {"ambiguous-order"}),
         ("a,b\n01/02/21,1\n13/04/21,2\n", {"ambiguous-years"}),
+        ("a,b\n*,1\n4,2\n", {"words-for-missing", "figures-withheld"}),
         ("a,b\nS/D,1\n4,2\n", {"words-for-missing"}),
         ("a,b\ninformaciÃ³n,1\nacción,2\n", {"broken-letters"}),
         ("a,b\nobra â€“ calle,1\nacción,2\n", {"broken-letters"}),
