@@ -11,7 +11,9 @@ import pytest
 from openpyxl import load_workbook
 
 from tequio.tables.tests import planted
+from tequio.tables.tests.books import write_sheets
 from tequio.tables.tests.brought import reference_table
+from tequio.tables.tests.test_joined_sheets import FEBRUARY, JANUARY
 from tests import warm
 from tests.cli.installation import COMMAND, OURS
 
@@ -266,3 +268,16 @@ def test_victims_without_names_are_warned_of_and_written_coarser(tmp_path: Path)
     places = reference_table("municipio-con-nombre.csv")
     assert "No se encontraron" in tequio("convert", places, tmp_path / "x.csv", "--coarsen", "years", code=1)
     assert not (tmp_path / "x.csv").exists()
+
+
+def test_sheets_are_joined_on_request_and_findings_name_sheet_and_row(tmp_path: Path) -> None:
+    file = write_sheets(tmp_path / "x", {"Enero": JANUARY, "Febrero": [*FEBRUARY, ["Barda", "2025-02-22", "ND"]]})
+    to, aside = tmp_path / "t.csv", tmp_path / "aside.csv"
+
+    alone = json.loads(tequio("check", file, "--json", code=4))
+    tequio("convert", file, to, "--join-sheets", "--aside", aside)
+    tequio("check", file, "--join-sheets", "--part", "Enero", code=2)
+
+    assert "--join-sheets" in next(one["text"] for one in alone["findings"] if one["code"] == "table-goes-on")
+    assert to.read_text().splitlines()[::5] == ["Hoja,Obra,Fecha,Monto", "Febrero,Barda,2025-02-22,"]
+    assert aside.read_text().splitlines()[1:] == ["Febrero!4,Monto,no-value,ND"]

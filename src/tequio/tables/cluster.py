@@ -6,7 +6,7 @@ It counts what the rules ask, and the cells of another kind than their column's.
 
 from __future__ import annotations
 
-from collections.abc import Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import islice
 from pathlib import Path
@@ -47,10 +47,12 @@ class Counted:
 @dataclass
 class _Measures:
     columns: Sequence[str]
+    of: Callable[[str, Scan, Language], Mapping[str, str]]
 
-    def of(self, column: str, scan: Scan, language: Language) -> Mapping[str, str]:
-        filled, broken = f"NOT {language.is_missing(column)}", BROKEN.format(language.name(column))
-        return {"filled": scan.count(filled), "broken": scan.count(broken)}
+
+def _measure_column(column: str, scan: Scan, language: Language) -> Mapping[str, str]:
+    filled, broken = f"NOT {language.is_missing(column)}", BROKEN.format(language.name(column))
+    return {"filled": scan.count(filled), "broken": scan.count(broken)}
 
 
 def check_on_cluster(cluster: Cluster, location: str, terms: Terms = USUAL) -> Counted:
@@ -65,10 +67,11 @@ def check_on_cluster(cluster: Cluster, location: str, terms: Terms = USUAL) -> C
     for name, own in schema.own_lists.items() if schema else ():
         cells = (cluster.language({}).name(one) if one in columns else "NULL" for one in own)
         lists[name] = cluster.rows(f"SELECT DISTINCT {', '.join(cells)} FROM {cluster.table}")
+    measures = _Measures(columns, _measure_column)
     while True:
         readings = {**guessing.readings, **(schema.readings if schema else {})}
         rules = [*given, *guessing.rules]
-        checked = checking.check(cluster, rules, readings, catalogues=lists, measures=_Measures(columns))
+        checked = checking.check(cluster, rules, readings, catalogues=lists, measures=measures)
         if not guessing.revise(checked):
             break
     findings += schema.match_columns(columns) if schema else ()

@@ -10,9 +10,9 @@ from typing import Any
 from django.utils.translation import gettext as _
 
 from tequio.diagnostics.requests import actions, intake
-from tequio.diagnostics.requests.imports.columns import ColumnFinder, Matching
+from tequio.diagnostics.requests.imports.columns import ColumnFinder
 from tequio.diagnostics.requests.queries.counting import list_addressees
-from tequio.diagnostics.requests.vocab import FIELDS, OF_COLUMNS
+from tequio.diagnostics.requests.vocab import FIELDS, OF_COLUMNS, Matching
 from tequio.kit.actor import SYSTEM
 from tequio.kit.clock import now
 from tequio.kit.policy import Refused
@@ -77,10 +77,11 @@ def _find_institution(place: Jurisdiction, name: str) -> str:
 
 
 def _tell_question(question: Matching) -> list[str]:
+    missing, present = _("Columns that are missing or empty"), _("Columns of the file")
     lines = [
         _("Nothing in this file was counted."),
-        f"{_('Columns that are missing or empty')}: {', '.join(str(FIELDS[name]) for name in question.missing)}.",
-        f"{_('Columns of the file')}: {' · '.join(question.headings)}",
+        f"{missing}: {', '.join(str(FIELDS[name]) for name in question.missing)}.",
+        f"{present}: {' · '.join(question.headings)}",
     ]
     if "addressee" in question.missing:
         lines.append(
@@ -94,7 +95,8 @@ def _write_command(path: Path, slug: str, question: Matching, said: Mapping[str,
     for name, option in _OPTIONS.items():
         is_lacking = name in question.missing and name != "addressee"
         if is_lacking or name in said:
-            words += ["--column", f"{option}={question.columns.get(name, _('<heading>') if is_lacking else '')}"]
+            heading = question.columns.get(name, _("<heading>") if is_lacking else "")
+            words += ["--column", f"{option}={heading}"]
     if question.institution or "addressee" in question.missing:
         words += ["--institution", question.institution or _("<institution>")]
     return shlex.join(words)

@@ -11,10 +11,9 @@ from django.conf import settings
 from django.utils.timezone import localtime
 from django.utils.translation import gettext_lazy as _
 
-from tequio.diagnostics.requests.imports.columns import Matching
 from tequio.diagnostics.requests.models import RequestAddressee, RequestReport, RequestTally, RequestTopic
 from tequio.diagnostics.requests.queries.counting import count_period, list_topics
-from tequio.diagnostics.requests.vocab import FIELDS, IN_TOTAL, LEFT_OUT
+from tequio.diagnostics.requests.vocab import FIELDS, IN_TOTAL, LEFT_OUT, Matching
 from tequio.diagnostics.vocab import LONGEST_LINE, LONGEST_TEXT, LONGEST_TOPIC
 from tequio.kit.days import write_digits
 from tequio.kit.text import fold

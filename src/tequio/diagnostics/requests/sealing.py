@@ -11,7 +11,7 @@ from typing import IO
 from cryptography.fernet import Fernet, InvalidToken
 from django.utils.crypto import salted_hmac
 
-from tequio.diagnostics.requests.imports.columns import Matching
+from tequio.diagnostics.requests.vocab import Matching
 
 _PIECE = 1 << 18
 

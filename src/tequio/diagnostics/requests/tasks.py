@@ -9,10 +9,9 @@ from typing import IO
 from django.db.models import Exists, OuterRef, Q
 
 from tequio.diagnostics.requests import actions, intake
-from tequio.diagnostics.requests.imports.columns import Matching
 from tequio.diagnostics.requests.models import InformationRequest, RequestImport
 from tequio.diagnostics.requests.sealing import seal_matching, seal_pieces
-from tequio.diagnostics.requests.vocab import LONGEST_SILENCE, LONGEST_WAIT, Failure, Stage
+from tequio.diagnostics.requests.vocab import LONGEST_SILENCE, LONGEST_WAIT, Failure, Matching, Stage
 from tequio.files.actions import hold_bytes
 from tequio.files.queries import open_incoming
 from tequio.jobs.actions import give_way, job

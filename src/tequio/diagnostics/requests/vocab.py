@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from dataclasses import dataclass, field
 from datetime import timedelta
 
 from django.db import models
@@ -90,3 +91,16 @@ SAMPLE = 20_000  # requests from which topics are suggested
 NAMES_AT_ONCE = 25
 # What a person may decide of a name, besides an institution.
 IN_TOTAL, LEFT_OUT = "total", "out"
+
+
+@dataclass(frozen=True, slots=True)
+class Matching:
+    """The heading of some fields (empty: none is read), and the institution of the rows that name none.
+
+    As a question, it has the fields that are `missing` and the file's `headings`, and its columns are only proposed.
+    """
+
+    columns: dict[str, str] = field(default_factory=dict)
+    institution: str = ""
+    missing: list[str] = field(default_factory=list)
+    headings: list[str] = field(default_factory=list)

@@ -7,8 +7,8 @@ from decimal import Decimal
 from types import SimpleNamespace
 
 from tequio.diagnostics.requests import actions
-from tequio.diagnostics.requests.imports.columns import Matching
 from tequio.diagnostics.requests.sealing import seal_matching
+from tequio.diagnostics.requests.vocab import Matching
 from tequio.diagnostics.tests.worlds_requests import bring, draft, make_rows, name_topic
 
 

@@ -15,10 +15,11 @@ from openpyxl import Workbook
 
 from tequio.diagnostics.cli import import_export
 from tequio.diagnostics.requests import actions, tasks
-from tequio.diagnostics.requests.imports.columns import ColumnFinder, Matching
+from tequio.diagnostics.requests.imports.columns import ColumnFinder
 from tequio.diagnostics.requests.imports.tables import Unfit, read_export
 from tequio.diagnostics.requests.models import RequestImport
 from tequio.diagnostics.requests.queries.counting import standing_requests
+from tequio.diagnostics.requests.vocab import Matching
 from tequio.diagnostics.tests.test_requests_privacy import FORM, PLANTED, browser, fill_form, find_traces, list_files
 from tequio.diagnostics.tests.worlds_requests import CULTURE, bring, write_csv
 from tequio.kit import clock

@@ -39,7 +39,7 @@ class Territory:
     width: int = 0
     height: int = 0
     areas: tuple[Area, ...] = ()
-    origin: tuple[float, ...] = (0, 0, 0)  # where it lies: outlines/README.md
+    origin: tuple[float, ...] = (0, 0, 0)  # where it lies, as the README.md of the outlines says
 
     @cached_property
     def by_spelling(self) -> dict[str, Area]:

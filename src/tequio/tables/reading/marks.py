@@ -96,16 +96,16 @@ class Marks:
             if len(self.waiting) > _MOST_WAITING:
                 raise too_big()
         elif row >= self.first or (row == LOOSE and code == TEXT_BOX):
-            self._count(code, row, column)
+            self._count_mark(code, row, column)
         elif code not in {HIDDEN_ROW, HIDDEN_CELL, STRUCK}:
-            self._count(AROUND, row, column)
+            self._count_mark(AROUND, row, column)
 
     def hide_columns(self, columns: range) -> None:
         """Remember hidden columns; a sheet names them from left to right."""
         self.hidden_columns.update(range(max(columns.start, self.hidden_until), columns.stop))
         self.hidden_until = max(self.hidden_until, columns.stop)
 
-    def _count(self, code: str, row: int, column: int) -> None:
+    def _count_mark(self, code: str, row: int, column: int) -> None:
         self.counts[code] += 1
         insort(self.places[code], (row, column))
         del self.places[code][MOST_EXAMPLES:]
@@ -132,7 +132,7 @@ class Marks:
         """Say what the table lacks, once its rows have been read."""
         while self.waiting:
             code, row, column = self.waiting.pop()
-            self._count(code if self.first <= row <= self.last and column in self.columns else AROUND, row, column)
+            self._count_mark(code if self.first <= row <= self.last and column in self.columns else AROUND, row, column)
         for at, count in sorted((+self.hidden_values).items()):
             says = ngettext(
                 "Column “%(place)s” is hidden, and its value is read too. Delete it if it should not be seen.",

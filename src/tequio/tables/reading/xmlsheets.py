@@ -21,11 +21,11 @@ from tequio.tables.reading.xlsxparts import LAST_COLUMN, read_whole
 _MOST_STYLES = 200_000
 _LONGEST_TAG = 4_000_000
 _KINDS = {"Number": "n", "Boolean": "b", "Error": "e"}
-_NAMED = {"Percent": "0.00%", "Currency": '"$"0.00', "Euro Currency": '"€"0.00', "General Date": "d/m/yy h:mm"}
+_NAMED = {"Percent": "0.00%", "Currency": '"$"0.00', "Euro Currency": '"€"0.00', "General Date": "yyyy-mm-dd h:mm"}
 _NAMED |= {
     f"{size} {what}": code
     for size in ("Short", "Medium", "Long")
-    for what, code in [("Date", "d/m/yy"), ("Time", "h:mm")]
+    for what, code in [("Date", "yyyy-mm-dd"), ("Time", "h:mm")]
 }
 _NAMED |= dict.fromkeys(["General Number", "Fixed", "Standard", "Scientific", "Yes/No", "True/False", "On/Off"], "0")
 _NO_DAY, _NO_TIME = re.compile("^1899-12-3[01]T"), re.compile(r"T00:00:00$")

@@ -41,8 +41,8 @@ from tequio.tables.store.scores import tell_quality, tell_scores
 from tequio.tables.store.screening import Screened
 from tequio.tables.store.sheets import tell_joining
 from tequio.tables.store.summary import summarise_columns
+from tequio.tables.store.totals import describe_mark, explain_mark, mark_totals
 from tequio.tables.totals.choice import Totals
-from tequio.tables.totals.marks import describe_mark, explain_mark, mark_totals
 
 _FEW_CELLS = 20_000
 _SORTING = Limits(held=96_000_000)  # with less, sorting long texts fails, and begins again with all that is allowed

@@ -2,13 +2,10 @@
 
 from __future__ import annotations
 
-import json
 from pathlib import Path
 
 import pytest
-from typer.testing import CliRunner
 
-from tequio.config.cli.data import group
 from tequio.tables.checked import load_file
 from tequio.tables.reading.sheet import ALL_SHEETS
 from tequio.tables.tests.books import Rows, write_sheets
@@ -62,16 +59,3 @@ def test_a_summary_or_another_table_is_left_out_and_told(tmp_path: Path, first: 
 @pytest.mark.soak
 def test_a_sheet_that_adds_up_the_others_under_any_name_is_warned_of(tmp_path: Path) -> None:
     assert set(join(tmp_path, {"Enero": JANUARY, "Febrero": FEBRUARY, "Bimestre": BOTH})[1]) == {"sheet-of-totals"}
-
-
-def test_the_commands_join_on_request_and_name_sheet_and_row(tmp_path: Path) -> None:
-    file = str(write_sheets(tmp_path / "x", {"Enero": JANUARY, "Febrero": [*FEBRUARY, ["Barda", "2025-02-22", "ND"]]}))
-    to, aside, run = tmp_path / "t.csv", tmp_path / "aside.csv", CliRunner().invoke
-
-    alone = json.loads(run(group, ["check", file, "--json"]).stdout)
-    run(group, ["convert", file, str(to), "--join-sheets", "--aside", str(aside)])
-
-    assert "--join-sheets" in next(one["text"] for one in alone["findings"] if one["code"] == "table-goes-on")
-    assert to.read_text().splitlines()[::5] == ["Hoja,Obra,Fecha,Monto", "Febrero,Barda,2025-02-22,"]
-    assert aside.read_text().splitlines()[1:] == ["Febrero!4,Monto,no-value,ND"]
-    assert run(group, ["check", file, "--join-sheets", "--part", "Enero"]).exit_code == 2

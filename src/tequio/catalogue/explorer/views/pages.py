@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from typing import Any
 
@@ -32,6 +32,7 @@ from tequio.people.queries import Request
 from tequio.record import queries as record
 from tequio.tables.query.question import MOST_ROWS
 from tequio.tables.query.refused import Refused
+from tequio.tables.query.serving import Result
 from tequio.web.page import page
 
 
@@ -117,18 +118,23 @@ def _show_rows(controls: Controls) -> dict[str, Any]:
     is_all = len(fields) == len(controls.fields) and not wish.columns
     asked = tuple(dict.fromkeys([*fields, *filter(None, [wish.mark])]))
     answer = ask_version(controls.version, replace(wish, columns=() if is_all else asked, size=size).make_question())
-    marked = [bool(wish.mark and row[asked.index(wish.mark)]) for row in answer.rows]
     return {
         "shown": fields,
         "is_partly_shown": not (wish.columns or is_all),
         "headings": [_make_heading(controls, one.label, one.key, one.is_amount, one.unit) for one in fields],
-        "rows": [
-            Row(map(_show_cell, fields, row, strict=False), link_row(controls.version, number), is_total)
-            for row, number, is_total in zip(answer.rows, answer.numbers, marked, strict=True)
-        ],
+        "rows": _list_rows(controls, fields, answer, asked.index(wish.mark) if wish.mark else None),
         "previous_url": answer.before and controls.link(wish.change(before=answer.before)),
         "next_url": answer.after and controls.link(wish.change(after=answer.after)),
     }
+
+
+def _list_rows(controls: Controls, fields: Sequence[Field], answer: Result, mark: int | None) -> list[Row]:
+    """Return the rows of a page; `mark` is the place of the column that tells totals."""
+    marked = [mark is not None and bool(row[mark]) for row in answer.rows]
+    return [
+        Row(map(_show_cell, fields, row, strict=False), link_row(controls.version, number), is_total)
+        for row, number, is_total in zip(answer.rows, answer.numbers, marked, strict=True)
+    ]
 
 
 def _show_cell(field: Field, value: Any) -> tuple[str, str, str]:

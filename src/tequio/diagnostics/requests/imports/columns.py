@@ -5,10 +5,9 @@ from __future__ import annotations
 import re
 from collections.abc import Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
 
 from tequio.diagnostics.requests.imports.cells import Unfit, has_value, is_usable
-from tequio.diagnostics.requests.vocab import HEADINGS, NEEDED
+from tequio.diagnostics.requests.vocab import HEADINGS, NEEDED, Matching
 from tequio.diagnostics.requests.words import join_heading
 from tequio.diagnostics.words import holds_identity
 from tequio.kit.text import fold, visible
@@ -21,19 +20,6 @@ _KNOWN = {one: (name, rank) for name, known in HEADINGS.items() for rank, one in
 _OTHER = re.compile(r"respuesta|limite|venc|notific|nacimiento|solicitante|nombre|correo|telefono|domicilio|recurso")
 _PERSONAL_SHEET = re.compile(r"(registro|solicitudes|derechos)*(datospersonales|arcop?)\d*")
 _LONGEST_HEADING, _MOST_HEADINGS, _SAMPLE = 80, 100, 20
-
-
-@dataclass(frozen=True, slots=True)
-class Matching:
-    """The heading of some fields (empty: none is read), and the institution of the rows that name none.
-
-    As a question, it has the fields that are `missing` and the file's `headings`, and its columns are only proposed.
-    """
-
-    columns: dict[str, str] = field(default_factory=dict)
-    institution: str = ""
-    missing: list[str] = field(default_factory=list)
-    headings: list[str] = field(default_factory=list)
 
 
 class ColumnFinder:

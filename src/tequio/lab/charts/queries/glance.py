@@ -17,7 +17,7 @@ from tequio.catalogue.explorer.queries.saying import round_figure, say_condition
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import ask_version, list_types, read_version
 from tequio.catalogue.reading.queries.quantities import Quantity
-from tequio.kit.text import fold
+from tequio.kit.text import fold, list_words
 from tequio.lab.charts.queries.areas import Areas, find_areas, find_own_state, is_total, name_area, name_level
 from tequio.lab.charts.queries.figures import Figure, draw_figure, write_table
 from tequio.lab.charts.queries.first import choose_chart, find_quantity, list_limits
@@ -171,7 +171,7 @@ def _draw_sums(
     title = _("%(what)s by %(groups)s") % {"what": what, "groups": level}
     title += f" ({USUAL_NAMES[state]})" if state != COUNTRY else ""
     if limits:
-        clauses = f" {_('and')} ".join(say_condition(lower_label(one)) for one in limits)
+        clauses = list_words([say_condition(lower_label(one)) for one in limits], _("and"))
         title = _("%(title)s, where %(clauses)s") % {"title": title, "clauses": clauses}
     if is_cut:
         title = _("%(title)s: the top %(number)s") % {"title": title, "number": LEADERS}

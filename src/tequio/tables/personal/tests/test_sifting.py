@@ -85,7 +85,7 @@ def test_thousands_of_unannounced_people_are_all_counted() -> None:
 @pytest.mark.parametrize(("most", "cells", "unchecked"), [(100, 17, 0), (10, 8, 10)])
 def test_addresses_of_one_domain_are_judged_together_and_keep_their_rows(most: int, cells: int, unchecked: int) -> None:
     mails = [f"ana.{n}@b.test" for n in range(20)]
-    mails[1], mails[3], mails[4], mails[19] = "a..b@b.test", "ana@valle.gob.mx", "luis@c.test", "x..@b.test"
+    mails[1], mails[3], mails[4], mails[19] = "a..b@b.test", "ana@example.gob.mx", "luis@c.test", "x..@b.test"
     with table({"correo": [*mails]}) as connection:
         personal, official = scan(connection, most=most)
 

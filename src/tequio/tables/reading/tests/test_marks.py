@@ -108,14 +108,14 @@ def test_a_picture_among_the_rows_is_told(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("code", "shows"),
     [
-        *[
-            ("#,##0,", "scaled/"),
-            ('0.0,," M"', "scaled/"),
-            (";;;", "hidden/hidden"),
-            ("0;;", "/hidden"),
-            ("0;0", "/signed"),
-        ],
-        *[("(0)", "signed/"), ('"Sí";;"No"', "words/hidden"), ('[=1]"H";[=2]"M";General', "words/")],
+        ("#,##0,", "scaled/"),
+        ('0.0,," M"', "scaled/"),
+        (";;;", "hidden/hidden"),
+        ("0;;", "/hidden"),
+        ("0;0", "/signed"),
+        ("(0)", "signed/"),
+        ('"Sí";;"No"', "words/hidden"),
+        ('[=1]"H";[=2]"M";General', "words/"),
         *[(one, "/") for one in ("General", "@", "#,##0.00;[Red]#,##0.00", "0_);(0)", "0;-0;;@", "0.00E+00", "0;@")],
         ('_-"$"* #,##0.00_-;\\-"$"* #,##0.00_-;_-"$"* "-"??_-;_-@_-', "/"),
         ("[<=9999999]###-####;(###) ###-####", "/"),
