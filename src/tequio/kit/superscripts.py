@@ -24,6 +24,7 @@ _UNSPELLED = re.compile(rf"[^\W{SHIFTED}ºª]|[@^]")
 _LONGEST = 6
 _PHRASE = 20  # letters; more than these are running text, however small
 _MARK = re.compile(r"\W*(?:\d{1,2}(?:, ?\d)*|[a-z])\W*")  # of a note
+_WORD = re.compile(r"[^\W\d]{5}")
 _COUNTED = re.compile(r"(?:\d|\b[NnMm])\.?\Z")
 _ORDINAL = re.compile(r"(?:e?r[oa]?|[dtmvn][oa]|[oa]s|st|nd|rd|th)\.?", re.IGNORECASE)
 _INDICATORS = str.maketrans("oOa", "ººª")
@@ -140,6 +141,8 @@ def _spell_pieces(pieces: Sequence[str], shift: int, before: str) -> Sequence[st
             return [piece.translate(_INDICATORS) for piece in pieces]
         if len(text) > 1 and _ORDINAL.fullmatch(text):
             return pieces  # 1er and 2do say the same on the line
+    if not before and _WORD.search(text) and (pieces[-1][-1].isspace() or not text[-1].isdecimal()):
+        return pieces  # words that follow nothing are no mark or exponent: converters of PDFs align labels so
     spelled = [piece.translate(_LETTERS[shift]) for piece in pieces]
     if sum(map(str.isalnum, text)) <= _LONGEST and not _UNSPELLED.search("".join(spelled)):
         return spelled

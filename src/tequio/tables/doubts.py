@@ -13,7 +13,7 @@ from itertools import product
 
 from tequio.kit.tongue import Says, ngettext
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables import weekdays
+from tequio.tables import strays, weekdays
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.guessing import Guessing
 from tequio.tables.kinds import days, signs, unseen, words
@@ -128,6 +128,7 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
     for name, beside in product(dated, besides):
         found += weekdays.find_changed(table, language, name, beside, list(besides[beside]))
     found += _find_withheld(guessing.guesses)
+    found += [*strays.find_codes(table, language, columns), *strays.find_slides(table, language, columns)]
     return [*found, *_find_commas(guessing.guesses), *_find_currencies(columns, guessing.guesses)]
 
 

@@ -23,7 +23,6 @@ MISSING = frozenset(
         "?",
         "s/d",
         "s.d.",
-        "s. d.",
         "sd",
         "sin dato",
         "sin datos",
@@ -75,6 +74,7 @@ MISSING = frozenset(
         "s/f",
     }
 )
+_ABBREVIATED = re.compile(r"(?:n[ ./]{0,3}[ad]|s[ ./]{0,3}d|n ?[./] ?e|s ?/ ?[if]) ?\.?")  # “N. D.”, “S / D”
 NULL = "\\N"  # as MySQL and PostgreSQL export it: never a word of anybody's
 # Words that say the same. Those of _ANSWERS also say why there is no value, which an empty cell does not.
 _SAME = {
@@ -133,7 +133,9 @@ def fold_text(text: str) -> str:
 def is_missing(text: str) -> bool:
     """Tell whether a cell says that there is no value; also as a program writes it: SIN_DATO, (ND), [null]."""
     said = fold_text(text)
-    return not said or said in MISSING or said.strip("()[]").replace("_", " ") in MISSING
+    if not said or said in MISSING or said.strip("()[]").replace("_", " ") in MISSING:
+        return True
+    return _ABBREVIATED.fullmatch(said) is not None
 
 
 def is_error(text: str) -> bool:
@@ -144,7 +146,7 @@ def is_error(text: str) -> bool:
 def meaning_of(text: str) -> str:
     """Return what a word for “no value” says, the same for “S/D”, “s.d.” and “Sin dato”."""
     said = fold_text(text)
-    if said in ("n/a", "n.a."):
+    if re.fullmatch(r"n[ ./]+a[ .]*", said):
         return "inapplicable"
     letters = re.sub("[^a-z]", "", said)
     return _SAME.get(letters, letters) or said[:1].replace("–", "-").replace("—", "-")

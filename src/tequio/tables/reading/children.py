@@ -86,7 +86,7 @@ class Child:
         self._figures: dict[str, bool] = {}
         for number, cells in sheet.rows:
             if any(map(text_of, cells)):
-                self.rows.setdefault(_read_id(cells[0]), []).append(packed := marshal.dumps((number, cells)))
+                self.rows.setdefault(read_id(cells[0]), []).append(packed := marshal.dumps((number, cells)))
                 self.size += len(packed)
                 if self.size > limits.most_unpacked // 4:
                     raise too_big()
@@ -185,7 +185,7 @@ class Join:
 
     def _take_rows(self, child: Child, number: int, cell: str | None) -> list[Row]:
         """Return what stands beside a record. Of an ID that an earlier one has, only the words of a lone row."""
-        key = _read_id(cell)
+        key = read_id(cell)
         if not key or key not in child.rows:
             if key.isdecimal() and key != "0":
                 self.seen.add("child-lacking", number, child.start - 1, key)
@@ -225,7 +225,8 @@ class Join:
         return self.origins.add_row(sheet, number), row
 
 
-def _read_id(cell: str | None) -> str:
+def read_id(cell: str | None) -> str:
+    """Return an ID as it is compared: 7 for 007 and 7.0."""
     text = text_of(cell)
     return whole[1] if len(text) < 30 and (whole := _WHOLE.fullmatch(text)) else text
 

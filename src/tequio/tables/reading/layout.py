@@ -102,7 +102,8 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
     if start is None:
         return Layout((), 0, ())
     above = seen[start - 1] if start else []
-    if _is_data(seen[start], seen[start + 1 :]):
+    is_one_record = len(seen) == 2 and start == 1 and not text_of(above[0] if above else "") and could_name(above)
+    if _is_data(seen[start], seen[start + 1 :]) or (is_one_record and kind_of(seen[start][0]) == "number"):
         if stepped := _find_stepped(seen, start, spans):
             return Layout(stepped, stepped[-1] + 1, tuple(range(stepped[0])))
         filled = where_filled(above)
@@ -184,10 +185,18 @@ def _first_wide(rows: Sequence[Cells]) -> int | None:
     used = {column for row in rows[widest + 1 :] for column in where_filled(row)}
     if could_name(rows[widest]) and widest < _DEEPEST * 2 and max(counts[:widest], default=0) < width:
         width = max(width, len(used & set(where_filled(rows[widest]))))
+    # A form with nothing to report has more titles than rows: its header is known by its names.
+    if width == 1 and widest < _TALLEST * 2 and _is_usual_header(rows[widest]):
+        width = counts[widest]
     least = max(1, min(2, width), width * _WIDE)
     wide = [index for index, count in enumerate(counts) if count >= least]
     unlabelled = (index for index in wide if not _is_label(rows[index]) and not is_remark(rows, index, width))
     return _skip_numbers(rows, list(islice(unlabelled, 3)) or wide)
+
+
+def _is_usual_header(row: Cells) -> bool:
+    begins = [text_of(row[column]).split()[0] for column in where_filled(row)]
+    return could_name(row) and not is_sentence(row) and sum(map(is_usual_name, begins)) > 1
 
 
 def _skip_numbers(rows: Sequence[Cells], wide: Sequence[int]) -> int:

@@ -12,7 +12,7 @@ TYPED = frozenset({"number", "date"})
 NEAR = 30  # rows that tell what a column is like
 _LONGEST = 10_000  # characters of a row that a finding keeps
 _FILLER = re.compile(
-    r"[-–—_.*?x\s]+|[ns][./ ]?[acdefinp]\.?|\\N|nan|null|none|nulo|#.*[!?]|#n/[ad]|ningun[oa]|desconocid[oa]|"
+    r"[-–—_.*?x\s]+|[ns][./ ]{0,3}[acdefinp]\.?|\\N|nan|null|none|nulo|#.*[!?]|#n/[ad]|ningun[oa]|desconocid[oa]|"
     r"(?:no|sin|por) \w+(?: \w+)?|en (?:proceso|tr[aá]mite|curso|revisi[oó]n|espera)|pendientes?|"
     r"(?:cancelad|reservad|suspendid|gratuit|exent|indefinid)[oa]|confidencial|gratis|permanente|variable",
     re.IGNORECASE,

@@ -7,6 +7,7 @@ asked, for there may be none; nor is the sheet's name, which a CSV lacks.
 Offices fill in “Reporte de Formatos”. The national platform exports “Informacion”, where one more column, without a
 name or a type, holds its own key of each row. The oldest formats call their other sheets “Tabla 123” and “hidden1”.
 What the public downloads has no codes: a few labels (“Normativa:”, “Formato:”) stand above its header.
+The oldest exports have no head: each sheet begins with the record's key, and a cell “Tabla_123” points to a child.
 """
 
 from __future__ import annotations
@@ -48,8 +49,15 @@ class Head:
     is_child: bool
 
 
-def read_head(top: Sequence[Cells], header: Sequence[str], left: int, sheet: str) -> Head | None:
-    """Read the rows of a sheet down to its header, whose table begins in column `left`; None if it is no format."""
+def read_head(
+    top: Sequence[Cells], header: Sequence[str], left: int, sheet: str, *, is_bare: bool = False
+) -> Head | None:
+    """Read the rows of a sheet down to its header, whose table begins in column `left`; None if it is no format.
+
+    With `is_bare` the caller knows that it is one, though nothing stands above its header.
+    """
+    if is_bare:
+        return Head([Field(column=left + at) for at in range(len(header))], {}, bool(CHILD_SHEET.fullmatch(sheet)))
     is_bare_child = CHILD_SHEET.fullmatch(sheet) and header and fold(header[0]) == "id"
     if not top or (find_header_row(top) != len(top) - 1 and not is_bare_child):
         return None

@@ -9,11 +9,15 @@ from __future__ import annotations
 import re
 import unicodedata
 from collections.abc import Collection, Mapping, Sequence
+from typing import NamedTuple
 
+from tequio.kit.text import fold
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Finding, note, warning
+from tequio.tables.kinds.words import MONTHS, WEEKDAYS
+from tequio.tables.mexico.inegi import STATES
 from tequio.tables.reading import layout
-from tequio.tables.reading.cells import kind_of
+from tequio.tables.reading.cells import Cells, kind_of
 from tequio.tables.reading.grid import Tab, Top
 from tequio.tables.reading.sipot import CATALOGUE_SHEET, CHILD_SHEET
 
@@ -31,7 +35,25 @@ _LABEL = re.compile(
     r"contacto|correo|version|unidad|institucion|dependencia|notas?|tema|ultima|actualizacion|frecuencia|corte)\b"
 )
 _SUMMARY = re.compile(r"(?:total(?:es)?|resumen|acumulado|concentrado|consolidado|global|nacional|anual)\b.*")
+_PERIOD = re.compile(
+    r"(?:primer|segund|tercer|cuart|quint|sext|ultim)[oa]?s?|(?:bi|tri|cuatri|se)mestre|quincena|semana|meses|anos?|"
+    r"dias?|periodo|ejercicio|fiscal|ciclo|corte|desde|hasta|correspondientes?|preliminar(?:es)?|cifras|pagina|hoja|"
+    r"parte|continua(?:cion)?|sigue|conclu(?:ye|sion)|cuadro|tabla"
+)
+_STATES = sorted({fold(name) for one in STATES for name in (one.name, *one.also)}, key=len, reverse=True)
+_PLACE = re.compile(
+    r"\b(?:municipio|alcaldia|ayuntamiento|localidad|region|distrito|delegacion)(?: de|:)[^,.;:(–—-]*|"
+    rf"\b(?:estados unidos mexicanos|{'|'.join(map(re.escape, _STATES))}|estado|nacional)\b"
+)
 _TABLE, _ABOUT_DATA, _WORDS = range(3)
+
+
+class _Head(NamedTuple):
+    """The names in the last row of a sheet's header; what its upper rows speak of, and what its titles do."""
+
+    names: frozenset[str] = frozenset()
+    groups: frozenset[str] = frozenset()
+    titles: frozenset[str] = frozenset()
 
 
 class Survey:
@@ -41,7 +63,8 @@ class Survey:
         self.tabs = tabs
         kept = set(omit_catalogues(tabs))
         self.tops = {tab: top for tab, top in tops.items() if top != [] and tab in kept}
-        self._headers = {tab: _find_names(top or []) for tab, top in self.tops.items()}
+        self._heads = {tab: _read_head(top or []) for tab, top in self.tops.items()}
+        self._headers = {tab: head.names for tab, head in self._heads.items()}
         self._names = {_fold(tab.name) for tab in tabs}
         self._kinds = {tab: self._judge_sheet(tab, top) for tab, top in self.tops.items()}
 
@@ -53,7 +76,7 @@ class Survey:
     def find_parts(self) -> list[Tab]:
         """Return the most visible sheets that hold one table, without those that are called their summary."""
         visible = [tab for tab in self.tops if not tab.is_hidden and not CHILD_SHEET.fullmatch(tab.name)]
-        firsts = {frozenset(self._headers[tab]): tab for tab in visible[::-1] if self._kinds[tab] == _TABLE}
+        firsts = {self._heads[tab]: tab for tab in visible[::-1] if self._kinds[tab] == _TABLE}
         found = [
             [first, *(tab for tab in visible if tab.number > first.number and self._goes_on(first, tab))]
             for first in sorted(firsts.values(), key=lambda tab: tab.number)
@@ -133,11 +156,21 @@ class Survey:
         if not ours or not theirs or self._kinds[tab] == _ABOUT_DATA:
             return False
         if self._headers[tab] and self._headers[tab] == self._headers[read]:
-            return {_fold(cell) for cell in theirs[-1][1].values()} != self._headers[tab]
+            has_rows = {_fold(cell) for cell in theirs[-1][1].values()} != self._headers[tab]
+            return has_rows and self._share_subject(read, tab)
         first = {column: kind_of(cell) for column, cell in theirs[0][1].items()}
         if tab.number < read.number or len(first) < 2 or not {"number", "date"} & set(first.values()):
             return False
         return any(first == {column: kind_of(cell) for column, cell in cells.items()} for _number, cells in ours[1:])
+
+    def _share_subject(self, one: Tab, other: Tab) -> bool:
+        """Say whether groups of columns and titles say the same, but for what the names of the sheets will tell."""
+        ours, theirs = self._heads[one], self._heads[other]
+        differing = ours.groups ^ theirs.groups
+        if ours.titles and theirs.titles:
+            differing |= ours.titles ^ theirs.titles
+        named = tuple(word[:4] for word in _fold(f"{one.name} {other.name}").split() if len(word) > 2)
+        return all(word.startswith(named) for word in differing)
 
 
 def omit_catalogues(tabs: Sequence[Tab]) -> list[Tab]:
@@ -172,12 +205,27 @@ def _fold(text: str) -> str:
     return " ".join(re.findall("[a-z0-9]+", bare))
 
 
-def _find_names(top: Top) -> set[str]:
-    """Return the words in the last row of a sheet's header."""
+def _read_head(top: Top) -> _Head:
     columns = sorted({column for _number, cells in top for column in cells})[:100]
     rows = [[cells.get(column) for column in columns] for _number, cells in top]
     found = layout.find_header(rows).header_rows
-    return {_fold(cell) for cell in rows[found[-1]] if cell} if found else set()
+    if not found:
+        return _Head()
+    names = frozenset(_fold(cell) for cell in rows[found[-1]] if cell)
+    return _Head(names, _find_subject(rows[found[0] : found[-1]]), _find_subject(rows[: found[0]]))
+
+
+def _find_subject(rows: Sequence[Cells]) -> frozenset[str]:
+    """Return the words of some rows, without those that tell when, where, or which page.
+
+    The first of a row says what is counted: it gets a mark, so that no sheet's name excuses it.
+    """
+    found: set[str] = set()
+    for row in rows:
+        said = re.findall(r"\b[a-z]{4,}\b|\bsin\b", _PLACE.sub("", fold(" ".join(filter(None, row)))))
+        words = [one for one in said if not (_PERIOD.fullmatch(one) or one in MONTHS or one in WEEKDAYS)]
+        found.update(("" if at else "^") + word.removesuffix("s") for at, word in enumerate(words))
+    return frozenset(found)
 
 
 def _is_list(top: Top) -> bool:

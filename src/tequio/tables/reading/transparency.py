@@ -3,17 +3,19 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
+from itertools import islice
 
 from tequio.kit.text import fold
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Finding, note, warning
 from tequio.tables.reading import catalogues, sipot
-from tequio.tables.reading.cells import kind_of
-from tequio.tables.reading.children import Child, Join
+from tequio.tables.reading.cells import kind_of, text_of
+from tequio.tables.reading.children import Child, Join, read_id
 from tequio.tables.reading.grid import Tab
+from tequio.tables.reading.layout import SAMPLE
 from tequio.tables.reading.likeness import is_filler
 from tequio.tables.reading.seen import Seen
 from tequio.tables.reading.sheet import Declared, Row, Sheet
@@ -26,7 +28,8 @@ _SHEET_IN_NAME = re.compile(r"\s*\(?Tabla[_ ]?(\d{3,})\)?\s*$", re.IGNORECASE)
 
 def read_format(book: Book, tab: Tab, sheet: Sheet, *, is_whole: bool) -> tuple[Sheet, list[Tab]]:
     """Return a sheet as its head says it is, and the sheets that were joined to it; any other sheet as it came."""
-    head = _read_head(sheet)
+    pointers = _find_pointers(book, tab, sheet)
+    head = _read_head(sheet, is_bare=bool(pointers))
     if head is None:
         return sheet, []
     sheet = _declare_sheet(book, tab, sheet, head)
@@ -35,11 +38,11 @@ def read_format(book: Book, tab: Tab, sheet: Sheet, *, is_whole: bool) -> tuple[
     if title := head.about.get("title"):
         says = _("This is the transparency format “%(title)s”. Its head is no data.")
         sheet.findings.insert(0, note("transparency-format", says, title=" ".join(title.split())[:250]))
-    links = _find_links(book, sheet, head) if is_whole else {}
+    links = (pointers or _find_links(book, sheet, head)) if is_whole else {}
     children, joined, empty = [], [], []
     for at, other in links.items():
         found = book.read_tab(other) if other else None
-        if other and found and (its := _read_head(found)) and its.is_child:
+        if other and found and (its := _read_head(found, is_bare=bool(pointers))) and its.is_child:
             label = _SHEET_IN_NAME.sub("", sheet.header[at])
             child = Child(_declare_sheet(book, other, found, its), its, at, label, book.limits)
             children.append(child)
@@ -49,6 +52,8 @@ def read_format(book: Book, tab: Tab, sheet: Sheet, *, is_whole: bool) -> tuple[
             sheet.findings.append(_tell_missing(sheet.header[at]))
     if not children:
         return sheet, []
+    if pointers:
+        sheet.rows = _point_rows(sheet.rows, children)
     says_empty = ngettext(
         "The sheet %(names)s has no rows, and adds no columns.",
         "%(n)s sheets have no rows, and add no columns: %(names)s.",
@@ -57,8 +62,36 @@ def read_format(book: Book, tab: Tab, sheet: Sheet, *, is_whole: bool) -> tuple[
     return Join(sheet, head, children, book.limits).make_sheet(told), joined
 
 
-def _read_head(sheet: Sheet) -> sipot.Head | None:
-    return sipot.read_head(sheet.margins.top, sheet.header, sheet.margins.left, sheet.name) if sheet.margins else None
+def _read_head(sheet: Sheet, *, is_bare: bool) -> sipot.Head | None:
+    at = sheet.margins
+    return sipot.read_head(at.top, sheet.header, at.left, sheet.name, is_bare=is_bare) if at else None
+
+
+def _find_pointers(book: Book, tab: Tab, sheet: Sheet) -> dict[int, Tab | None]:
+    """Return the child sheet of each column whose cells name one, in an export without a head."""
+    tabs = _list_children(book)
+    if not tabs or not sheet.margins or len(sheet.margins.top) != 1 or sheet.header[:1] != [""]:
+        return {}
+    again = book.read_tab(tab)  # the workbook closes after the last row of `sheet`
+    return {
+        at: tabs.get(named[1])
+        for _number, cells in islice(again.rows if again else (), SAMPLE)
+        for at, cell in enumerate(cells)
+        if at and (named := sipot.CHILD_SHEET.fullmatch(text_of(cell)))
+    }
+
+
+def _point_rows(rows: Iterable[Row], children: Sequence[Child]) -> Iterator[Row]:
+    """Yield the rows with their own key in place of a child's name, as later formats have it."""
+    for number, cells in rows:
+        for child in children:
+            if not (cell := text_of(cells[child.at])) or sipot.CHILD_SHEET.fullmatch(cell):
+                cells[child.at] = cells[0] if read_id(cells[0]) in child.rows else None
+        yield number, cells
+
+
+def _list_children(book: Book) -> dict[str, Tab]:
+    return {name[1]: one for one in book.tabs if (name := sipot.CHILD_SHEET.fullmatch(one.name))}
 
 
 def _tell_missing(column: str) -> Finding:
@@ -68,7 +101,7 @@ def _tell_missing(column: str) -> Finding:
 
 def _find_links(book: Book, sheet: Sheet, head: sipot.Head) -> dict[int, Tab | None]:
     """Return the child sheet of each column that holds its IDs: the sheet bears that column's number."""
-    tabs = {name[1]: one for one in book.tabs if (name := sipot.CHILD_SHEET.fullmatch(one.name))}
+    tabs = _list_children(book)
     links: dict[int, Tab | None] = {}
     for at, one in enumerate(head.fields):
         named = _SHEET_IN_NAME.search(sheet.header[at])

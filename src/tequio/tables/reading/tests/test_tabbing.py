@@ -97,3 +97,23 @@ def test_who_chose_a_sheet_loses_nothing(make: Make) -> None:
 
 def test_notes_behind_the_table_are_no_loss(make: Make) -> None:
     assert said(workbook.read(make({"Datos": DATA, **BEFORE}))) == {"other-sheets": len(BEFORE)}
+
+
+@pytest.mark.parametrize(
+    ("one", "other", "code"),
+    [
+        ([["Población por edad"]], [["Ingreso por edad"]], "sheets-not-read"),
+        ([["Ingreso"]], [["Ingreso sin transferencias"]], "sheets-not-read"),
+        ([["edad", "Personas"]], [["escolaridad", "Pesos"]], "sheets-not-read"),
+        ([["Obras de enero de 2024, Colima"]], [["Obras del primer trimestre, Nuevo León"]], "table-goes-on"),
+        ([["Municipio de León. Obras"]], [["Municipio de San Felipe. Obras (continuación)"]], "table-goes-on"),
+        ([["Parques por año"]], [["Tesorería por año"]], "sheets-not-read"),
+        ([["Nómina de Parques"]], [["Nómina de Tesorería"]], "table-goes-on"),
+    ],
+)
+@pytest.mark.slow
+def test_a_table_goes_on_only_under_the_same_subject(tmp_path: Path, one: Rows, other: Rows, code: str) -> None:
+    rows: Rows = [[None, "Total", "Hombres", "Mujeres"], ["a", 30, 10, 20], ["b", 70, 30, 40]]
+    path = ods_of(tmp_path / "x.ods", ("Parques", ods_rows(one + rows)), ("Tesorería", ods_rows(other + rows)))
+
+    assert lost(workbook.read(path)) == {code: "Tesorería"}

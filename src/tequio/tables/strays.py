@@ -1,0 +1,98 @@
+"""Numbers that are not what their column takes them for: codes for “no value”, and those that slid into the next.
+
+The profile tells where to look, so that a clean column costs no query.
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterator, Sequence
+from itertools import pairwise
+
+from tequio.kit.tongue import gettext_noop as _
+from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, warning
+from tequio.tables.kinds.names import Name
+from tequio.tables.kinds.reading import Kind
+from tequio.tables.loading import Loaded
+from tequio.tables.profiling import Column
+from tequio.tables.rules.language import Language
+
+_NUMERIC = (Kind.INTEGER, Kind.NUMBER)
+# 99, 998, -888, -99.99…
+_CODES = frozenset(
+    sign * float(digit * length + end)
+    for sign in (1, -1)
+    for length in range(1, 12)
+    for digit, end in (("9", "9"), ("9", "8"), ("9", "7"), ("8", "8"), ("7", "7"), ("9", "9.9"), ("9", "9.99"))
+)
+_FAR = 3  # times the farthest of the other numbers on its side of zero
+_LEAST = 3  # cells that show what a column is like
+_PRICES = 10_000  # below it, nines are what things cost
+
+
+def find_codes(table: Loaded, language: Language, columns: Sequence[Column]) -> Iterator[Finding]:
+    """Say, once for all columns, where numbers such as -999 repeat far outside the others."""
+    found = {one.name: codes for one in columns if _may_have_codes(one) and (codes := _count(table, language, one))}
+    if not found:
+        return
+    cells = sorted((rowid, code) for codes in found.values() for code, (_times, rowid) in codes.items())
+    says = _(
+        "%(n)s cells hold numbers that seem to stand for “no value” (%(codes)s). They stay as they are, and falsify "
+        "sums and means: if they are no quantities, leave them empty. They are in: %(column)s."
+    )
+    yield warning(
+        "placeholder-numbers",
+        says,
+        count=sum(times for codes in found.values() for times, _rowid in codes.values()),
+        column=", ".join(found),
+        at=[Example(table.number(rowid), f"{code:.15g}") for rowid, code in dict(cells[:MOST_EXAMPLES]).items()],
+        codes=", ".join(f"{code:.15g}" for code in sorted({code for _rowid, code in cells})),
+    )
+
+
+def _may_have_codes(column: Column) -> bool:
+    if column.reading.kind not in _NUMERIC or column.least is None or column.most is None:
+        return False
+    least, most = float(column.least), float(column.most)
+    is_crowded = column.reading.kind is Kind.INTEGER and least >= 0 and column.distinct > most / 2
+    if not ((least < 0 and least in _CODES) or (most >= 99 and most in _CODES and not is_crowded)):
+        return False
+    name = Name.from_header(column.name)
+    return not name.is_label and not name.is_area
+
+
+def _count(table: Loaded, language: Language, column: Column) -> dict[float, tuple[int, int]]:
+    """Return the codes of a column, each with how many cells have it, and the rowid of the first."""
+    rows = table.connection.execute(
+        f"SELECT CASE WHEN v IN ({', '.join(map(repr, sorted(_CODES)))}) THEN v END, count(*), min(place), min(v), "
+        f"max(v) FROM (SELECT rowid AS place, CAST({language.value(column.name)} AS DOUBLE) AS v FROM data) "
+        "WHERE v IS NOT NULL GROUP BY 1"
+    ).fetchall()
+    others, least, most = next(((row[1], *row[3:]) for row in rows if row[0] is None), (0, 0, 0))
+    low = _FAR * min(least, 0)
+    high = max(_FAR * most, _PRICES if Name.from_header(column.name).is_money else 0)
+    codes = {code: (times, rowid) for code, times, rowid, *_ends in rows if code and not low <= code <= high}
+    return codes if others >= _LEAST and any(times > 1 for times, _rowid in codes.values()) else {}
+
+
+def find_slides(table: Loaded, language: Language, columns: Sequence[Column]) -> Iterator[Finding]:
+    """Say where the numbers of a column end and go on in one without a name beside it, as on a second page."""
+    says = _(
+        "From row %(row)s on, the numbers of “%(column)s” seem to stand in “%(other)s”, so that neither has the whole "
+        "sum. Put them in one column."
+    )
+    for pair in pairwise(columns):
+        has_room = any(one.reading.kind in _NUMERIC and one.filled <= table.rows - _LEAST for one in pair)
+        if has_room and min(one.filled for one in pair) >= _LEAST and any(x.name.startswith("columna_") for x in pair):
+            spans = sorted(span for one in pair if (span := _find_span(table, language, one)))
+            if len(spans) == 2 and spans[0][1] < spans[1][0]:
+                row = table.name_row(spans[1][0])
+                yield warning("column-slides", says, column=spans[0][2], other=spans[1][2], row=row)
+
+
+def _find_span(table: Loaded, language: Language, column: Column) -> tuple[int, int, str] | None:
+    """Return the rowids of the first and last number of a column, and its name; None if it has next to none."""
+    is_typed = column.reading.kind in _NUMERIC
+    number = language.value(column.name) if is_typed else f"try_cast({language.name(column.name)} AS DOUBLE)"
+    asked = f"SELECT min(rowid), max(rowid), count(*) FROM data WHERE {number} IS NOT NULL"
+    ((first, last, count),) = table.connection.execute(asked).fetchall()
+    return (first, last, column.name) if count >= _LEAST else None

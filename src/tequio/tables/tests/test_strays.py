@@ -1,0 +1,82 @@
+"""What would falsify a table in silence is read rightly or told: codes for no value, slid numbers, odd heads."""
+
+from __future__ import annotations
+
+from pathlib import Path
+
+import pytest
+
+from tequio.kit.superscripts import LEVEL, RAISED, Position, spell_runs
+from tequio.tables.assessment import assess
+from tequio.tables.checked import load_file
+from tequio.tables.finding import Finding
+from tequio.tables.kinds.words import is_missing, meaning_of
+from tequio.tables.reading.layout import find_header
+from tequio.tables.reports.losses import select_doubts
+from tequio.tables.tests.books import Rows, write_sheets
+
+
+def tell(folder: Path, text: str) -> dict[str, Finding]:
+    (folder / "x.csv").write_text(text, encoding="utf-8")
+    with load_file(folder / "x.csv") as table:
+        return {one.code: one for one in select_doubts(assess(table, is_personal=False).findings)}
+
+
+@pytest.mark.slow
+def test_codes_that_repeat_far_from_the_rest_are_told_once(tmp_path: Path) -> None:
+    columns = {
+        "pobreza": "21.5 -999.0 30.1 -999.0 -888.0 44.2",
+        "edad": "34 999 99 999 71 20",
+        "saldo": "-999 -999 -640 12 500 -3",
+        "precio": "999 999 150 120 80 45",
+        "puntos": "99 99 85 70 64 91",
+        "una vez": "-999 1 2 3 4 5",
+        "clave": "999 999 1 2 3 4",
+    }
+    rows = zip(*([name, *cells.split()] for name, cells in columns.items()), strict=True)
+
+    found = tell(tmp_path, "\n".join(map(",".join, rows)))["placeholder-numbers"]
+
+    assert (found.column, found.count, found.values["codes"]) == ("pobreza, edad", 5, "-999, -888, 999")
+
+
+@pytest.mark.slow
+def test_numbers_that_go_on_in_the_next_column_are_told(tmp_path: Path) -> None:
+    found = tell(tmp_path, "obra,lugar,importe,\na,x,15,\nb,x,27,\nc,x,31,\nd,x,,48\ne,x,,52\nf,x,,66")["column-slides"]
+
+    assert (found.column, found.values) == ("importe", {"other": "columna_4", "row": 5})
+
+
+def test_abbreviations_are_known_whatever_their_dots_and_spaces() -> None:
+    assert all(map(is_missing, ["N. D.", "N.D", "n / d", "S. D.", "N. A.", "N. E."]))
+    assert not any(map(is_missing, ["S. A.", "N. L.", "NE", "Sí"]))
+    assert meaning_of("N. A.") == meaning_of("No aplica")
+
+
+def test_raised_words_that_follow_nothing_are_plain() -> None:
+    assert spell_runs([("TOTAL DEL RAMO  ", Position(RAISED)), ("33.50", LEVEL)]) == ["TOTAL DEL RAMO  ", "33.50"]
+
+
+def test_a_form_with_nothing_to_report_has_its_header_below_its_titles() -> None:
+    rows = [["Bienes"], ["(Pesos)"], ["Ente:", "Instituto"], [], ["Código", "Descripción", "Valor neto"], ["", "Nada"]]
+
+    assert find_header(rows).header_rows == (4,)
+
+
+@pytest.mark.slow
+def test_an_export_without_a_head_is_joined_by_the_key_of_its_records(tmp_path: Path) -> None:
+    sheets: dict[str, Rows] = {
+        "Informacion": [
+            [None, "Trámite", "Pago", "Costo"],
+            [71, "Acta", "Tabla_639", 5],
+            [72, "Copia", "Tabla_639", 8],
+        ],
+        "TABLA639": [[None, "Lugar"], [72, "Banco"]],
+    }
+
+    with load_file(write_sheets(tmp_path / "x", sheets, "ods")) as table:
+        assert list(table.read_rows(["Trámite", "Pago › ID", "Pago › Lugar"])) == [
+            ("Acta", None, None),
+            ("Copia", "72", "Banco"),
+        ]
+        assert {one.severity for one in table.findings} == {"note"}
