@@ -18,7 +18,7 @@ from tequio.tables.reading import ending
 from tequio.tables.reading.body import END, Body
 from tequio.tables.reading.likeness import row_text
 from tequio.tables.reading.sheet import Row
-from tequio.tables.totals.choice import Totals, tell_totals
+from tequio.tables.totals.choice import Totals, tell_doubted, tell_totals
 from tequio.tables.totals.finder import find_totals
 
 _MOST_SUSPECTS = 10_000  # of each sort: more of them are what the table is like
@@ -159,12 +159,15 @@ class Held:
 
     def find_totals(self, choice: Totals, known: Collection[int]) -> tuple[list[int], list[Finding]]:
         """Return the rowids of the totals among the rows that are left, with the `known`, and what is said of them."""
-        if not (ids := find_totals(self.connection, self.columns, self.last, known)):
-            return [], []
-        rows = sorted(
-            self._rows_where(f"rowid IN (SELECT {list_numbers(ids[:MOST_EXAMPLES])})"), key=lambda row: row[0]
-        )
-        return ids, [tell_totals(choice, len(ids), [Example(number, row_text(cells)) for number, cells in rows])]
+        ids, doubted = find_totals(self.connection, self.columns, self.last, known)
+        told = [tell_totals(choice, len(ids), self._show_first(ids))] if ids else []
+        if doubted and choice is not Totals.DATA:
+            told.append(tell_doubted(len(doubted), self._show_first(doubted)))
+        return ids, told
+
+    def _show_first(self, ids: Sequence[int]) -> list[Example]:
+        rows = self._rows_where(f"rowid IN (SELECT {list_numbers(ids[:MOST_EXAMPLES])})")
+        return [Example(number, row_text(cells)) for number, cells in sorted(rows, key=lambda row: row[0])]
 
     def move_aside(self, where: str) -> int:
         """Move some rows from `data` to `aside`, and return how many they are."""

@@ -32,7 +32,7 @@ from tequio.tables.reading.dialect import rows_of
 from tequio.tables.reading.origins import Origins
 from tequio.tables.reading.runs import Runs
 from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
-from tequio.tables.totals.choice import CODES, Totals
+from tequio.tables.totals.choice import CODES, DOUBTED, Totals
 from tequio.tables.widths import Fit
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
@@ -130,7 +130,7 @@ def load_table(
             told += _drop_unused(made, source.header)
         told += _take_totals(made, held, totals) if made.rows > 2 and not keeps_inner else []
         # The reader of a sheet kept its headings or totals, and said so.
-        twice = {CODES[Totals.MARKED]} | {one.code for one in told if one.code == "section-row"}
+        twice = {CODES[Totals.MARKED], DOUBTED} | {one.code for one in told if one.code == "section-row"}
         made.findings += [
             *blank_findings(read.blank),
             *short_findings([number for number, cells in read.short.items() if cells < len(made.columns)]),

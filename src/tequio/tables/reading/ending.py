@@ -6,6 +6,7 @@ From the last row upwards, until a row of data:
   place and “Elaboración del manual” a task. Any other lone text is a footer only below a total, a footer or a blank
   row, or in a column of numbers or dates; so is a lone number far from the first column. Below a table of numbers, a
   long text that cites something (a link, or names and a year) is one too.
+- A row of numbers without a first cell is a footer too, if it is the last and stands below one.
 - A *total* begins with a total's word and has only numbers besides. If the same word stands in that column among the
   data too, it is a category and no total.
 - A *stray* row has nothing but a zero, where the rows above are filled.
@@ -40,7 +41,7 @@ _FOOTER = re.compile(
     r"elaboraci[oó]n\s+propia|cifras\s+(?:preliminares|provisionales|revisadas|estimadas|al|en|a)|con\s+corte|"
     r"fecha\s+de\s+(?:corte|consulta|actualizaci[oó]n|elaboraci[oó]n|publicaci[oó]n)|[uú]ltima\s+actualizaci[oó]n|"
     r"(?:corte|actualizad[oa]s?|consultad[oa]s?)\s+(?:al?|el)\s+\d+|p[aá]gina\s+\d+|"
-    r"fin\s+del?\s+(?:archivo|documento|reporte))\b",
+    r"bajo\s+protesta\s+de\s+decir\s+verdad|fin\s+del?\s+(?:archivo|documento|reporte))\b",
     re.IGNORECASE,
 )
 # These say it only where they stand alone in their row.
@@ -81,12 +82,14 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
                 footers += dict(loose)
                 loose = []
         elif (is_total := _is_total(cells, filled)) or data.is_footer(cells, filled):
+            if is_total and any(_is_nameless(one) for _number, one in loose):  # its name may stand for them too
+                break
             (totals if is_total else footers).append(number)
             footers += dict(loose)
             loose = []
         elif not loose and data.is_stray(cells, filled):
             strays.append(number)
-        elif _is_loose(cells, filled, width):
+        elif _is_loose(cells, filled, width) or (_is_nameless(cells) and not loose):
             loose.append((number, cells))
         else:
             break
@@ -154,6 +157,12 @@ def _is_loose(cells: Cells, filled: Sequence[int], width: int) -> bool:
     if _SUMMARY.fullmatch(text_of(cells[filled[0]])) and all(kind_of(cells[at]) == "number" for at in filled[1:]):
         return True
     return len(filled) * 2 <= width and (_is_words(cells, filled) or (len(filled) == 1 and filled[0] > 1))
+
+
+def _is_nameless(cells: Cells) -> bool:
+    """Say whether a row is several numbers without a first cell, as the checks that an accountant leaves below."""
+    filled = where_filled(cells)
+    return len(filled) > 1 and filled[0] > 0 and all(kind_of(cells[at]) == "number" for at in filled)
 
 
 def _is_words(cells: Cells, filled: Sequence[int]) -> bool:

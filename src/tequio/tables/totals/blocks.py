@@ -183,8 +183,19 @@ def _is_covered(lines: Sequence[Line], blocks: Sequence[Block], share: float = _
 def _choose_shapes(lines: Sequence[Line], blocks: Sequence[Block], share: float, spare: int = 0) -> set[str]:
     """Return the shapes of which so many lines are totals, or all but one that is `spare`."""
     found = Counter(lines[one.total][1] for one in blocks if any(lines[one.total][2]))
-    there = Counter(shape for _id, shape, values in lines if shape in found and any(values))
+    totals = {one.total for one in blocks}
+    there = Counter(
+        shape
+        for at, (_id, shape, values) in enumerate(lines)
+        if shape in found and any(values) and (at in totals or not _repeats(lines, at))
+    )
     return {one for one, count in found.items() if count >= min(share * there[one], there[one] - spare)}
+
+
+def _repeats(lines: Sequence[Line], at: int) -> bool:
+    """Tell whether a line says the same as the last with figures, of another shape: it may be a total of one part."""
+    before = next((lines[one] for one in range(at - 1, -1, -1) if any(lines[one][2])), lines[at])
+    return before[2] == lines[at][2] and before[1] != lines[at][1]
 
 
 def _close_gaps(lines: Sequence[Line], blocks: Sequence[Block], shapes: Collection[str]) -> set[int]:

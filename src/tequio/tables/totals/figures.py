@@ -30,13 +30,14 @@ _COMMA = r"[^,]*(?:,[0-9]{1,2}|,[0-9]{4,}|\.[0-9]{3},[0-9]+)[^0-9,.]*|[^,]*\.[0-
 _DECIMAL = re.compile(r"\.(?:[0-9]{1,2}|[0-9]{4,})\D*$")
 
 
-@dataclass(frozen=True)
+@dataclass(frozen=True, eq=False)
 class Label:
     """A column that names rows. `called` is its heading in plain words, `seen` some of its cells."""
 
     cell: str
     called: str
     seen: Sequence[str]
+    has_gaps: bool
 
 
 @dataclass(frozen=True)
@@ -80,9 +81,9 @@ def read_figures(connection: duckdb.DuckDBPyConnection, columns: Sequence[str], 
         different = different[:: len(different) // _TRIED + 1]
         numbers = [one for one in different if kind_of(one) in ("number", "year")]
         if not numbers or len(numbers) < 2 * sum(not is_filler(one) for one in {*different} - {*numbers}):
-            labels += [Label(quote_name(name), called, seen)] if seen else []
+            labels += [Label(quote_name(name), called, seen, None in column)] if seen else []
         elif _is_key(called, seen, numbers):
-            labels.append(Label(quote_name(name), called, seen))
+            labels.append(Label(quote_name(name), called, seen, None in column))
         elif not _NO_AMOUNT.match(called):
             is_rate = "%" in name + numbers[0] or bool(_RATE.search(called))
             amounts.append((is_rate, len(numbers) < min(8, len(rows) // 2), _read_amount(quote_name(name), numbers)))
@@ -109,5 +110,6 @@ def _read_amount(cell: str, numbers: Sequence[str]) -> str:
     digits = f"regexp_replace({cell}, '[^0-9{',' if has_comma else '.'}]', '', 'g')"
     sign = f"CASE WHEN contains({cell}, '-') OR contains({cell}, '(') THEN -1 ELSE 1 END"
     written = f"{sign} * try_cast(replace({digits}, ',', '.') AS DOUBLE)"
+    written = f"CASE WHEN NOT regexp_matches({cell}, '[A-Za-z]{{4}}.*[0-9]') THEN {written} END"  # “Ramo 33” is none
     value = written if has_comma else f"coalesce(try_cast({cell} AS DOUBLE), {written})"
     return f"try_cast({value} * {ONE} AS BIGINT)"

@@ -18,13 +18,15 @@ import duckdb
 
 from tequio.tables.engine import list_numbers
 from tequio.tables.reading.cells import kind_of
-from tequio.tables.totals import words
+from tequio.tables.totals import unproved, words
 from tequio.tables.totals.blocks import CALLED, NAMED, Line, Stack, find_blocks
+from tequio.tables.totals.cycles import find_in_rounds
 from tequio.tables.totals.figures import LONGEST, Figures, Label, is_serial, read_figures, select_rest
 from tequio.tables.totals.keys import find_by_keys
 from tequio.tables.totals.labels import find_by_label, list_labels
 
 _SHORT, _LONGEST = 1_000, 1_000_000  # rows that are read unasked, and at all
+_ALIKE = 50_000  # rows of a table in which those are told that are shaped as its totals
 _END = 150  # rows at each end of a long table
 _GREATEST, _SHARE = (
     1_000,
@@ -33,20 +35,34 @@ _GREATEST, _SHARE = (
 _BITS = 8  # of a sum among them that is worth reading all rows
 _KEPT = 2_048  # cells of a column whose shape is remembered
 _KEY = re.compile(r"[0-9][0-9. -]*")
+_LETTER = re.compile(r"[A-Z][.)] ")
 _ROUNDS = 3  # a total above may head subtotals below
 
 
 def find_totals(
     connection: duckdb.DuckDBPyConnection, columns: Sequence[str], last: int, known: Collection[int] = ()
-) -> list[int]:
-    """Return the rowids of the totals of the table `data`, none of whose rows has a greater one than `last`."""
+) -> tuple[list[int], list[int]]:
+    """Return the rowids of the totals of the table `data`, and of the rows that may be; none is above `last`."""
     table = read_figures(connection, columns, last)
     if not table.amounts:
-        return sorted(known)
-    found = {*known, *find_by_keys(table)}
+        return sorted(known), []
+    called = unproved.read_called(table)
+    found = {*known, *find_by_keys(table), *unproved.find_by_formula(called)}
     for column, label in list_labels(table):
         found |= find_by_label(table, column, label, found)
-    lines: list[Line] = []
+    summed, alike = find_in_rounds(table, found, _read_lines) if last <= _LONGEST else (set(), set())
+    found |= summed
+    found |= (summed := _find_by_sums(table, found))
+    sure, doubted = unproved.judge_called(table, called, found)
+    found |= sure
+    doubted |= alike | unproved.doubt_blanks(table, found)
+    if summed and last <= _ALIKE:
+        doubted |= unproved.doubt_alike(_read_lines(table, "true"), found)
+    return sorted(found), sorted(doubted - found)
+
+
+def _find_by_sums(table: Figures, known: set[int]) -> set[int]:
+    last, found, lines = table.last, set(known), list[Line]()
     for _round in range(_ROUNDS if last <= _LONGEST else 0):
         if not (steps := (1, -1) if last <= _SHORT else _probe_ends(table, found) or _probe_greatest(table, found)):
             break
@@ -54,7 +70,7 @@ def find_totals(
         if not (more := max((find_blocks(lines[::step]) for step in steps), key=itemgetter(0))[1]):
             break
         found |= more
-    return sorted(found)
+    return found - known
 
 
 def _probe_ends(table: Figures, found: Collection[int]) -> list[int]:
@@ -107,14 +123,18 @@ def _choose_shaper(column: Label) -> Callable[[str | None], str]:
     if column.called.startswith("nivel") and len(set(column.seen)) < 8:
         return lambda cell: (cell or "-").lower()
     has_keys = not is_serial(column.seen) and not all(kind_of(one) in ("year", "date") for one in column.seen)
-    return partial(_tell_shape, has_keys=has_keys)
+    return partial(
+        _tell_shape, has_keys=has_keys, has_letters=len({one[0] for one in column.seen if _LETTER.match(one)}) > 1
+    )
 
 
-def _tell_shape(cell: str | None, *, has_keys: bool) -> str:
+def _tell_shape(cell: str | None, *, has_keys: bool, has_letters: bool) -> str:
     if not (text := (cell or "").lstrip()):
         return "-"
     if key := _KEY.match(text):
         return str(len(key[0].rstrip("0. -"))) if has_keys else ""
+    if has_letters and _LETTER.match(text):
+        return "A"
     if (label := words.fold_label(text)) in words.STATES:
         return f"{NAMED}s"
     if words.MAY_BE_TOTAL.fullmatch(label):

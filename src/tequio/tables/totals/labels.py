@@ -18,17 +18,23 @@ _MOST = 4  # words of a column that are tried
 _LEVELS = 4  # times that the other rows may hold the whole, with their own subtotals
 _MOSTLY, _NEARLY_ALL = 0.66, 0.9
 _BITS = 12  # that the sums must tell, where the word alone tells little
+_PLACES = re.compile(r"(?:nom\w* (?:del? )?(?:la )?)?(?:entidad|ent|estado|municipio|mun|alcaldia|localidad|loc)")
 _DIVIDES = re.compile(r"\b(?:entidad|ent|municipio|mun|alcaldia|localidad|region|sexo|edad)\b")
 
 
 def list_labels(table: Figures) -> Iterator[tuple[Label, str]]:
     """Yield the words that may stand for all the others of their column, the rarest first."""
+    tried = set[str]()  # a merged cell says the same in many columns
     for one in table.labels:
         folded = Counter[str]()
         for text, times in Counter([*one.seen, *_find_unseen(table, one)]).items():
             if len(text) < 50 and words.MAY_BE_TOTAL.fullmatch(label := words.fold_label(text)):
                 folded[label] += times
+        folded = Counter({label: times for label, times in folded.items() if label not in tried})
+        tried.update(label for label in folded if not re.fullmatch(words.WHOLE, label))
         yield from ((one, label) for label, _times in reversed(folded.most_common(_MOST)))
+        if one.has_gaps and is_of_places(one):  # a state's own row names no municipality
+            yield one, ""
 
 
 def _find_unseen(table: Figures, column: Label) -> list[str]:
@@ -45,7 +51,7 @@ def find_by_label(table: Figures, column: Label, label: str, found: Collection[i
     fullest = max(len(one.seen) for one in table.labels)
     sparse = [one.cell for one in table.labels if len(one.seen) * 2 <= fullest]
     # A name that is written once may stand for the empty cells below it too.
-    filled = _find_called(table, column, label, found, sparse) if column.cell in sparse else set()
+    filled = _find_called(table, column, label, found, sparse) if label and column.cell in sparse else set()
     return filled or _find_called(table, column, label, found, [])
 
 
@@ -55,32 +61,40 @@ def _find_called(table: Figures, column: Label, label: str, found: Collection[in
     rows = f"(SELECT rowid, * REPLACE ({above}) FROM data)" if sparse else "data"
     same = f"SELECT {column.cell} FROM (SELECT DISTINCT {column.cell} FROM data) WHERE "
     same += f"{words.fold_sql(column.cell)} = {quote_text(label)}"
-    if found and not table.ask(f"SELECT 1 FROM data WHERE {column.cell} IN ({same}) AND {select_rest(found)} LIMIT 1"):
+    is_whole = f"({column.cell} IN ({same})) IS true" if label else f"{column.cell} IS NULL"
+    if found and not table.ask(f"SELECT 1 FROM data WHERE {is_whole} AND {select_rest(found)} LIMIT 1"):
         return set()
-    cells = [f"rowid AS id, ({column.cell} IN ({same})) IS true AS is_whole, {column.cell} AS part"]
+    cells = [f"rowid AS id, {is_whole} AS is_whole, {column.cell} AS part"]
     cells += (f"hash({one}) AS by{at}" for at, one in enumerate(others))
     cells += (f"{one.value} AS amount{at}" for at, one in enumerate(table.amounts))
     table.connection.execute(
         f"CREATE TEMP TABLE called AS SELECT {', '.join(cells)} FROM {rows} WHERE {select_rest(found)}"
     )
     try:
-        by = f"hash({', '.join(_choose_shared(table, len(others))) or 0})"
-        if not _is_total(table, column, label, by, needs_sums=bool(sparse)):
-            return set()
-        asked = f"SELECT id FROM called WHERE is_whole AND {by} IN (SELECT {by} FROM called WHERE NOT is_whole)"
-        return {one for (one,) in table.ask(asked)}
+        for tried, by in enumerate(_list_groupings(table, len(others))):
+            if _is_total(table, column, label, by, needs_sums=bool(sparse or tried)):
+                asked = f"SELECT id FROM called WHERE is_whole AND {by} IN (SELECT {by} FROM called WHERE NOT is_whole)"
+                return {one for (one,) in table.ask(asked)}
+        return set()
     finally:
         table.connection.execute("DROP TABLE called")
 
 
-def _choose_shared(table: Figures, count: int) -> list[str]:
-    """Return the columns that part the groups: not a key or a folio, of which the totals have their own."""
+def _list_groupings(table: Figures, count: int) -> Iterator[str]:
+    """Yield the SQL of a row's group, by the columns in which the totals say what others do: not a key or a folio.
+
+    Then without those in which few others say it: a “-” that one municipality has too.
+    """
     shares = (
-        f"(SELECT avg((by{at} IN (SELECT by{at} FROM called WHERE NOT is_whole))::INT) FROM called WHERE is_whole)"
+        f"(SELECT coalesce(avg((by{at} IN (SELECT by{at} FROM called WHERE NOT {these}))::INT), 0) "
+        f"FROM called WHERE {these})"
+        for these in ("is_whole", "(NOT is_whole)")
         for at in range(count)
     )
     (found,) = table.ask(f"SELECT {', '.join(shares)}") if count else [()]
-    return [f"by{at}" for at, share in enumerate(found) if share and share >= 0.5]
+    shared = [at for at in range(count) if found[at] >= 0.5]
+    wide = [at for at in shared if found[count + at] >= _MOSTLY]
+    yield from dict.fromkeys(f"hash({', '.join(f'by{at}' for at in some) or 0})" for some in (shared, wide))
 
 
 def _is_total(table: Figures, column: Label, label: str, by: str, *, needs_sums: bool) -> bool:
@@ -89,6 +103,8 @@ def _is_total(table: Figures, column: Label, label: str, by: str, *, needs_sums:
         if not groups or not several:
             continue
         is_whole, is_even = bool(re.fullmatch(words.WHOLE, label)), alone >= _NEARLY_ALL * groups
+        if not label and amount.is_rate and is_even and groups > 1 and within == groups:
+            return True
         if exact >= _MOSTLY * groups and (bits >= _BITS or (is_whole and is_even and bits >= 2)):
             return True
         if needs_sums:
@@ -105,7 +121,7 @@ def _is_total(table: Figures, column: Label, label: str, by: str, *, needs_sums:
         is_rate = (amount.is_rate or most <= 100 * ONE) and within >= _NEARLY_ALL * groups
         if (
             label != words.PLACE
-            and _divides(column)
+            and divides(column)
             and (is_rate or (is_above and is_many) or re.fullmatch(words.COUNTRY, label))
         ):
             return True
@@ -138,9 +154,14 @@ def _compare_groups(by: str, at: int) -> str:
     """
 
 
-def _divides(column: Label) -> bool:
+def divides(column: Label) -> bool:
     """Tell whether the values of a column are the parts of one whole."""
     return bool(_DIVIDES.search(column.called)) or _are_states(column.seen)
+
+
+def is_of_places(column: Label) -> bool:
+    """Tell whether a column names states, municipalities or localities."""
+    return bool(_PLACES.fullmatch(column.called))
 
 
 def _are_states(seen: Sequence[str]) -> bool:

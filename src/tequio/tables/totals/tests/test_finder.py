@@ -9,7 +9,7 @@ import duckdb
 import pytest
 
 from tequio.tables.tests.brought import reference_table
-from tequio.tables.tests.reading_text import read_file
+from tequio.tables.tests.reading_text import read, read_file
 from tequio.tables.totals.finder import find_totals
 from tests.chance import dice
 
@@ -38,6 +38,14 @@ TABLES = {
     "the country among many": "municipio,n¶" + "¶".join([*PLACES[:50], ">República Mexicana,2800", *PLACES[50:]]),
     "a municipality called Suma": "municipio,tasa¶Sudzal,2.5¶Suma,4.1¶Tahmek,7.2¶Teabo,3",
     "names written once": "sexo,edad,n¶>Ambos,niñez,731¶>,vejez,944¶H,niñez,276¶,vejez,402¶M,niñez,455¶,vejez,542",
+    "a dash that one place has too": "m,grado,n¶a,Bajo,2761¶b,-,4552¶c,Bajo,4021¶d,Bajo,5423¶>Nacional,-,16757",
+    "formulas": "c,n¶>A. Obra (A=a1+a2),5¶a1) x,5¶a2) y,0¶>B. Deuda (B=b1+b2),0¶b1) z,0¶>III. Total (III = I + II),9",
+    "totals of one part": "c,n¶>A. Personal,35801.11¶11 a,12345.10¶12 b,23456.01¶>B. Material,80245.33¶21 c,34567.30"
+    "¶22 d,45678.03¶>C. Ayudas,7060.55¶41 e,7060.55¶>D. Bienes,592.29¶51 f,592.29",
+    "rounds of rows": "ramo,p,momento,n¶>Uno,,,0¶>,,Aprobado,35801¶>,,Ejercido,33478¶,P1,,0¶,,Aprobado,12345"
+    "¶,,Ejercido,11357¶,P2,,0¶,,Aprobado,23456¶,,Ejercido,22121",
+    "an account's total that is wrong": "c,n¶a,1500¶b,1124¶c,731¶>TOTAL RAMO 33,9000¶d,146",
+    "rates of a state": "entidad,municipio,tasa¶>Colima,,4¶Colima,a,2¶Colima,b,7¶>Sonora,,5¶Sonora,c,3¶Sonora,d,9",
     "rows without numbers": "m,a¶Subtotal,4¶Romita,¶Silao,",
     "a firm": "empresa,monto¶Cable,10¶Fibra,20¶Total Play,30¶Radio,5",
     "postal codes": "cp,casos¶01000,5¶01010,9¶01020,3¶01030,8",
@@ -57,20 +65,45 @@ def base() -> Iterator[duckdb.DuckDBPyConnection]:
         yield connection
 
 
-def compare(base: duckdb.DuckDBPyConnection, text: str) -> tuple[list[str], list[str]]:
+def compare(base: duckdb.DuckDBPyConnection, text: str, *, of_doubts: bool = False) -> tuple[list[str], list[str]]:
     """Return the rows that were taken for totals and are none, and those that were missed."""
     header, *lines = text.split("¶")
     names = header.split(",")
     cells = ", ".join(f"nullif(replace(c[{at}], ';', ','), '') AS \"{one}\"" for at, one in enumerate(names, start=1))
     rows = "SELECT string_split(unnest(string_split(?, '¶')), ',') AS c"
     base.execute(f"CREATE OR REPLACE TABLE data AS SELECT {cells} FROM ({rows})", ["¶".join(lines).replace(">", "")])
-    found, totals = set(find_totals(base, names, len(lines))), {at for at, one in enumerate(lines) if one[0] == ">"}
+    found, totals = (
+        set(find_totals(base, names, len(lines))[of_doubts]),
+        {at for at, one in enumerate(lines) if one[0] == ">"},
+    )
     return [lines[at] for at in sorted(found - totals)], [lines[at] for at in sorted(totals - found)]
 
 
 @pytest.mark.parametrize("case", TABLES)
 def test_totals_are_found_and_nothing_else(base: duckdb.DuckDBPyConnection, case: str) -> None:
     assert compare(base, TABLES[case]) == ([], [])
+
+
+@pytest.mark.parametrize(
+    "text",
+    [
+        "c,n¶a,50¶>II. Total de becas,20¶b,70¶c,12",
+        "c,n¶a,50¶b,31¶>Costo total,170¶c,12",
+        "zona,obra,n¶>N,,990¶N,a,270¶N,b,455¶>S,,1300¶S,c,402¶S,d,542",
+        "c,n¶Cable,10¶Fibra,20¶Total Play,95¶Incapacidad total,170¶Radio,5",
+        TABLES["a total loss"],
+        TABLES["a scope"],
+        TABLES["a municipality called Suma"],
+    ],
+)
+def test_rows_that_may_be_totals_are_doubted_and_no_others(base: duckdb.DuckDBPyConnection, text: str) -> None:
+    assert compare(base, text, of_doubts=True) == ([], [])
+
+
+def test_a_doubt_is_a_warning_with_its_rows() -> None:
+    (found,) = read(b"c,n\na,50\nTotal de becas,20\nb,70\nc,12\n").said("may-be-totals")
+
+    assert [one.row for one in found.examples] == [3]
 
 
 @pytest.mark.slow
