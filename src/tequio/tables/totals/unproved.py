@@ -16,7 +16,9 @@ _MOST = 2_000  # different cells of a column that are looked at
 _LONGEST = 100  # characters of a total's name
 _WEIGHED = 50_000  # rows of a table whose called rows are compared with their neighbours
 _NAMES = 8  # columns of names, beyond which a table is a register and its gaps mean nothing
+_LONG, _PROSE = 20_000, 45  # in a table of more rows, only “total” is looked for, and not in cells so long
 _SIGNS = ("otal", "OTAL", "uma", "UMA", "=")
+_OF_COUNTRY = ("acional", "ACIONAL", "exican", "EXICAN")
 _NUMERAL = r"(?:(?:[ivx]+|[a-z]|[a-z]?[0-9][0-9.]*)[.)-]+ ?|[0-9]+ )?\W*"
 _FORMULA = re.compile(r"\s*(\w{1,4})[.)].*\(\s*\1\s*=\s*\w{1,4}(?:\s*\+\s*\w{1,4})+[\s+.…]*\).{0,6}", re.DOTALL)
 _PLAIN = re.compile(rf"{_NUMERAL}(?:{words.SURE}|{words.PLAIN}|sub[ -]?total.*)")
@@ -35,15 +37,13 @@ Called = Mapping[Label, Mapping[int, str]]  # of each column, the rowids of some
 
 def read_called(table: Figures) -> Called:
     """Return the cells that may call their row a total."""
-    called = {}
+    called, is_long = {}, table.last > _LONG
     for one in table.labels:
-        if not any(any(map(str.isalpha, text)) for text in one.seen):
+        is_prose = is_long and sum(map(len, one.seen)) > _PROSE * len(one.seen)
+        if is_prose or not any(any(map(str.isalpha, text)) for text in one.seen):
             continue
-        signs = (
-            (*_SIGNS, "acional", "ACIONAL", "exican", "EXICAN")
-            if (is_whole := divides(one) or is_of_places(one))
-            else _SIGNS
-        )
+        is_whole = divides(one) or is_of_places(one)
+        signs = _SIGNS[: 2 if is_long else None] + _OF_COUNTRY * is_whole
         has = " OR ".join(f"contains(said, '{sign}')" for sign in signs)
         asked = f"SELECT DISTINCT said FROM (SELECT {one.cell} AS said FROM data) WHERE {has} LIMIT {_MOST}"
         if said := [text for (text,) in table.ask(asked) if _is_called(text, is_whole)]:
@@ -52,7 +52,7 @@ def read_called(table: Figures) -> Called:
     return called
 
 
-def _fold(text: str) -> str:
+def _read_name(text: str) -> str:
     """Return the last line of a cell in plain words: a footnote may stand above it."""
     return words.fold_label(" ".join(text.strip().rpartition("\n")[2].split()))
 
@@ -60,7 +60,7 @@ def _fold(text: str) -> str:
 def _is_called(text: str, is_of_whole: bool) -> bool:
     if _FORMULA.fullmatch(text):
         return True
-    if len(label := _fold(text)) > _LONGEST or _OTHER.search(label):
+    if len(label := _read_name(text)) > _LONGEST or _OTHER.search(label):
         return False
     if is_of_whole and re.fullmatch(f"{words.COUNTRY}|nacional|{words.PLACE}", label):
         return label != words.PLACE
@@ -87,9 +87,9 @@ def judge_called(table: Figures, called: Called, found: Collection[int]) -> tupl
     sure, doubted = set[int](), set[int]()
     spans = Counter(cell for cells in left.values() for cell in cells.items())  # of a merged cell
     for column, cells in left.items():
-        labels = {text: _fold(text) for text in set(cells.values())}
+        labels = {text: _read_name(text) for text in set(cells.values())}
         ids = {rowid for rowid in cells if rowid in rows and rowid not in found}
-        is_scale = any(_fold(one).startswith("parcial") for one in set(column.seen))
+        is_scale = any(_read_name(one).startswith("parcial") for one in set(column.seen))
         if is_scale or len(ids) > 0.8 * len(rows):
             continue
         large = ids & set(_list_large(rows, {*cells, *found})) if table.last <= _WEIGHED else set()
