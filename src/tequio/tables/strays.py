@@ -31,7 +31,8 @@ _PRICES = 10_000  # below it, nines are what things cost
 
 def find_codes(table: Loaded, language: Language, columns: Sequence[Column]) -> Iterator[Finding]:
     """Say, once for all columns, where numbers such as -999 repeat far outside the others."""
-    found = {one.name: codes for one in columns if _may_have_codes(one) and (codes := _count(table, language, one))}
+    likely = filter(_may_have_codes, columns)
+    found = {one.name: codes for one in likely if (codes := _count_codes(table, language, one))}
     if not found:
         return
     cells = sorted((rowid, code) for codes in found.values() for code, (_times, rowid) in codes.items())
@@ -60,7 +61,7 @@ def _may_have_codes(column: Column) -> bool:
     return not name.is_label and not name.is_area
 
 
-def _count(table: Loaded, language: Language, column: Column) -> dict[float, tuple[int, int]]:
+def _count_codes(table: Loaded, language: Language, column: Column) -> dict[float, tuple[int, int]]:
     """Return the codes of a column, each with how many cells have it, and the rowid of the first."""
     rows = table.connection.execute(
         f"SELECT CASE WHEN v IN ({', '.join(map(repr, sorted(_CODES)))}) THEN v END, count(*), min(place), min(v), "
