@@ -90,6 +90,10 @@ def test_a_citizen_learns_what_it_is_who_answers_how_good_it_is_and_how_to_cite_
 def test_what_cannot_be_shown_is_said_in_words(world: SimpleNamespace) -> None:
     rows = "".join(f"F{n},{('Activo', 'Activo ')[n % 2]},${n}.50,{'NA' if n == 3 else 'Bien'}\n" for n in range(20))
     dataset = worlds.published(world, AT, f"folio,estatus,costo,nota\n{rows}")
+    column = dataset.versions.get().columns.get(name="estatus")
+    assert column.summary["common"] == [{"value": "Activo", "count": 20}]
+    column.summary |= {"distinct": 2, "common": [{"value": one, "count": 10} for one in ("Activo", "Activo ")]}
+    column.save()  # as earlier releases published it
 
     said = read(dataset.get_absolute_url())
 

@@ -184,7 +184,7 @@ def test_a_dirty_file_tells_what_and_where_and_its_losses_must_be_accepted(world
     upload = check(world, DIRTY)
 
     rows = {one["code"]: [at["row"] for at in one["examples"]] for one in upload.report["findings"]}
-    assert (rows["not-a-value"], rows["spaces-at-ends"], rows["long-rows"]) == ([68], [68], [69])
+    assert (rows["not-a-value"], rows["spaces-at-ends"], rows["long-rows"]) == ([68], [], [69])
     assert not upload.is_clean
     assert "<code>muchos</code>" in read_page(world, upload)
     book = openpyxl.load_workbook(io.BytesIO(world.client.get(f"{upload.get_absolute_url()}revision.xlsx").content))

@@ -61,7 +61,6 @@ ADVICE = {
         "Write in those cells what the others hold (a number, a date), or leave them empty. If you do not, their "
         "content is published in a separate file."
     ),
-    "spaces-at-ends": _("Delete the spaces. In a spreadsheet, the function TRIM does it for a whole column."),
     "written-several-ways": _("Choose one spelling and use “Find and replace”, or each will be counted separately."),
     "rows-repeated": _("If they are the same record twice, delete the repeated rows."),
     "key-nearly": _("Sort your file by that column to find them, and correct or delete those rows."),

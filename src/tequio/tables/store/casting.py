@@ -25,6 +25,7 @@ _PIECE = 10_000  # distinct cells at a time
 _WHOLE = 15  # digits of a whole number that SQL reads
 _BIGINT = 18  # digits that surely fit
 _SPACES = "".join(letter for letter in map(chr, range(0x3001)) if letter.isspace())  # U+3000 is the last of them
+_BLANKS = " \t\r\n"
 # Years of this millennium and the last: there is no year 0, but DuckDB reads one.
 _ISO = "[12][0-9]{3}-[0-9]{2}-[0-9]{2}"
 _YEAR_LAST = "[0-9]{2}/[0-9]{2}/[12][0-9]{3}"
@@ -48,6 +49,7 @@ class Cast:
     odd: bool = False
     is_known: bool = False
     is_kept_as_text: bool = False  # its numbers have more digits than any type holds
+    is_trimmed: bool = False
 
     @property
     def cell(self) -> str:
@@ -76,7 +78,7 @@ class Cast:
         text = f"nullif({tidy_sql(self.cell, engine.quote_text)}, '')" if self.reading.is_tidied else self.cell
         if self.reading.is_wrapped:
             text = f"nullif(regexp_replace({text}, '^{WRAPPED}$', '\\1'), '')"
-        return f"CASE WHEN NOT {self.is_missing()} THEN {text} END"
+        return f"CASE WHEN NOT {self.is_missing()} THEN {trim_sql(text) if self.is_trimmed else text} END"
 
     def read(self) -> str:
         """Return the expression of its typed value as SQL and Python read the cell."""
@@ -171,6 +173,12 @@ class Casting:
     def source(self) -> str:
         """Return the same, with what is known of the cells beside them."""
         return f"{self.cells()} {' '.join(one.join() for one in self.casts)}"
+
+
+def trim_sql(text: str) -> str:
+    """Return in SQL a text without spaces, tabs or line breaks at its ends. Only such a one is trimmed: it is slow."""
+    ends = " OR ".join(f"suffix({text}, {engine.quote_text(one)})" for one in _BLANKS)
+    return f"CASE WHEN {text} < '!' OR {ends} THEN trim({text}, {engine.quote_text(_BLANKS)}) ELSE {text} END"
 
 
 def choose_types(

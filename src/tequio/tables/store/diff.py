@@ -97,6 +97,7 @@ class Difference:
     columns_removed: tuple[str, ...]
     columns_retyped: tuple[Retyped, ...]
     limits: Limits = DEFAULT
+    is_trimmed: bool = False
 
     @property
     def is_none(self) -> bool:
@@ -106,7 +107,7 @@ class Difference:
 
     def changes(self) -> Iterator[Change]:
         """Yield every row that differs, in the order of the key."""
-        with _compare_versions(self.before, self.after, self.key, self.limits) as both:
+        with _compare_versions(self.before, self.after, self.key, self.limits, is_trimmed=self.is_trimmed) as both:
             yield from both.changes()
 
     def write_csv(self, to: Path) -> None:
@@ -128,12 +129,14 @@ def diff(
     *,
     most_examples: int = MOST_EXAMPLES,
     limits: Limits = DEFAULT,
+    is_trimmed: bool = False,
 ) -> Difference:
     """Compare two versions (.duckdb files) by the columns of a key, or without a key as heaps of rows.
 
+    With `is_trimmed` the later one has no spaces at the ends of its text, and those of the earlier one do not count.
     Raises Unreadable if the key is lacking in either, or is no key: the same for two rows.
     """
-    with _compare_versions(before, after, tuple(key), limits) as both:
+    with _compare_versions(before, after, tuple(key), limits, is_trimmed=is_trimmed) as both:
         counts = both.counts()
         return Difference(
             before=before,
@@ -151,11 +154,14 @@ def diff(
                 if both.types[0][one] != both.types[1][one]
             ),
             limits=limits,
+            is_trimmed=is_trimmed,
         )
 
 
 @contextmanager
-def _compare_versions(before: Path, after: Path, key: tuple[str, ...], limits: Limits) -> Iterator[_Both]:
+def _compare_versions(
+    before: Path, after: Path, key: tuple[str, ...], limits: Limits, *, is_trimmed: bool
+) -> Iterator[_Both]:
     """Hold two versions with the table of what differs."""
     with (
         tempfile.TemporaryDirectory(prefix="tequio-diff-") as scratch,
@@ -165,9 +171,17 @@ def _compare_versions(before: Path, after: Path, key: tuple[str, ...], limits: L
         for side, path in zip(_SIDES[: 1 if is_same else 2], (before, after), strict=False):
             database = files.provide_database(path)
             connection.execute(f"ATTACH {engine.quote_text(str(database))} AS {side} (READ_ONLY)")
-        both = _Both(connection, key, (_SIDES[0], _SIDES[0] if is_same else _SIDES[1]))
+        earlier = _trim_earlier(connection) if is_trimmed else _SIDES[0]
+        both = _Both(connection, key, (earlier, earlier if is_same else _SIDES[1]))
         both.compare()
         yield both
+
+
+def _trim_earlier(connection: duckdb.DuckDBPyConnection) -> str:
+    types = {engine.quote_name(one[0]): one[1] for one in connection.execute("DESCRIBE before.data").fetchall()}
+    cells = ", ".join(f"{casting.trim_sql(one)} AS {one}" if kind == "VARCHAR" else one for one, kind in types.items())
+    connection.execute(f"CREATE SCHEMA trimmed; CREATE VIEW trimmed.data AS SELECT {cells} FROM before.data")
+    return "trimmed"
 
 
 class _Both:

@@ -40,6 +40,7 @@ from tequio.tables.store.roles import KEY, find_repeated_key, find_roles
 from tequio.tables.store.scores import tell_quality, tell_scores
 from tequio.tables.store.screening import Screened
 from tequio.tables.store.sheets import tell_joining
+from tequio.tables.store.spaces import forgive_spaces
 from tequio.tables.store.summary import summarise_columns
 from tequio.tables.store.totals import describe_mark, explain_mark, mark_totals
 from tequio.tables.totals.choice import Totals
@@ -121,19 +122,21 @@ def prepare_version(
         if not held.table.rows:
             raise Unreadable("no-rows", _("The table has a header and no rows. Check that you chose the right file."))
         screening.refuse_named_people(held.table)
+        held = replace(held, found=forgive_spaces(held.table, held.found))
         decided = screening.select_decisions(held, asked.decisions, asked.seen)
         findings, faults = _review_table(held, decided)
         marked = held if decided.by else mark_totals(held)
         screened = screening.treat_table(marked, decided, asked.seen)
+        if screened.is_treated:
+            screened = replace(screened, found=forgive_spaces(screened.table, screened.found))
         report = _tell_screening(held, screened, decided) | {"faults": faults, "sheets": list(sheets)}
         report |= tell_joining(file, held.table, list(sheets), is_chosen=bool(part))
         if screened.open or screened.problem:
             raise Undecided(report | _tell_findings(findings, screened, ()))
         tell("writing")
         source = "" if screened.is_treated else asked.source or files.hash_file(file)
-        version = publish(
-            screened.table, screened.found, into, source=source, descriptions=describe_mark(screened.found)
-        )
+        said = describe_mark(screened.found)
+        version = publish(screened.table, screened.found, into, source=source, descriptions=said, is_trimmed=True)
         opened = _open_version(version, held, stack)
         columns = _mark_years(_tell_columns(version, opened), decided)
         version = _inspect_version(version, opened, screened, columns)
@@ -269,11 +272,11 @@ def _tell_columns(version: Version, opened: engine.Readable) -> list[dict[str, A
 def compare_versions(before: Path, after: Path, key: Sequence[str]) -> tuple[dict[str, Any], list[dict[str, Any]]]:
     """Return what changed between two databases, by a key if it is one in both; and some of the cells that did."""
     try:
-        found = diff(before, after, key, most_examples=_EXAMPLES)
+        found = diff(before, after, key, most_examples=_EXAMPLES, is_trimmed=True)
     except Unreadable as refusal:
         if refusal.code not in ("key-lacking", "key-repeated"):
             raise
-        found = diff(before, after)
+        found = diff(before, after, is_trimmed=True)
     changes = {
         "key": list(found.key),
         "before": _read_rows(before, "SELECT count(*) FROM data")[0][0],

@@ -13,7 +13,7 @@ import shutil
 import tempfile
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import contextmanager
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any
 
@@ -70,11 +70,12 @@ def publish(
     source: str,
     sort: Sequence[str] | None = None,
     descriptions: Mapping[str, str] | None = None,
+    is_trimmed: bool = False,
 ) -> Version:
     """Write the files of a table to a folder, whole or not at all; again, and nothing changes.
 
     `source` is the SHA-256 of the file that was delivered. Without `sort`, `choose_order` decides; () keeps the file's
-    order. Raises ValueError for a column of `sort` that is not there.
+    order. With `is_trimmed`, text loses the spaces at its ends. Raises ValueError for an unknown column of `sort`.
     """
     profile = {one.name: one for one in assessment.columns}
     order = tuple(choose_order(assessment.columns) if sort is None else sort)
@@ -83,7 +84,8 @@ def publish(
     if unknown := [name for name in order if name not in table.columns]:
         raise ValueError(f"no such columns to sort by: {unknown}")
     few = {one.name for one in assessment.columns if not one.is_estimated}
-    draft = _Draft(table, readings, few, [table.columns.index(name) for name in order], source, descriptions or {})
+    places = [table.columns.index(name) for name in order]
+    draft = _Draft(table, readings, few, places, source, descriptions or {}, is_trimmed)
     aside = Path(tempfile.mkdtemp(prefix=".publishing-", dir=into))
     try:
         unread, missing = draft.write(aside)
@@ -126,6 +128,7 @@ class _Draft:
     order: Sequence[int]
     source: str
     descriptions: Mapping[str, str]
+    is_trimmed: bool
     casts: list[Cast] = field(default_factory=list)
 
     @property
@@ -172,7 +175,7 @@ class _Draft:
     def _type_columns(self, readings: Sequence[tuple[str, Reading]]) -> Iterator[Casting]:
         made = casting.choose_types(self.table.connection, readings, self.few)
         try:
-            yield made
+            yield Casting([replace(one, is_trimmed=self.is_trimmed) for one in made.casts])
         finally:
             casting.forget(self.table.connection, made)
 

@@ -4,7 +4,9 @@ from __future__ import annotations
 
 from pathlib import Path
 
-from tequio.tables.store.preparing import prepare_version
+from tequio.tables.checked import Terms, hold_file
+from tequio.tables.store.preparing import Asked, prepare_version
+from tequio.tables.store.publishing import publish
 
 
 def test_repeated_folios_are_told_and_an_unread_cell_is_no_value(tmp_path: Path) -> None:
@@ -43,3 +45,16 @@ def test_the_review_names_the_column_and_rows_of_what_a_spreadsheet_would_run(tm
         ("formula-in-header", "+/- saldo", []),
         ("formula-in-cells", "nota", [5, 8, 10, 11]),
     ]
+
+
+def test_text_loses_the_spaces_at_its_ends_and_that_is_neither_a_fault_nor_a_change(tmp_path: Path) -> None:
+    (file := tmp_path / "datos.csv").write_text('folio,tema\nA1 ,Agua \nA2,Agua\nA3,"Luz\n"\nA4,Luz\n')
+    with hold_file(file, Terms()) as held:
+        before = publish(held.table, held.found, tmp_path / "before", source="")
+
+    made = prepare_version(file, tmp_path, before=before.database, asked=Asked(key=["folio"]))
+
+    assert made.find_file("csv").read_text().splitlines()[1:] == ["A1,Agua", "A2,Agua", "A3,Luz", "A4,Luz"]
+    assert {(one["code"], one["severity"]) for one in made.report["findings"]} == {("spaces-at-ends", "note")}
+    assert [one["points"] for one in made.quality["scores"]] == [100] * 4
+    assert [made.changes[one] for one in ("key", "added", "removed", "changed")] == [["folio"], 0, 0, 0]
