@@ -124,6 +124,8 @@ def _describe_column(column: Described, place: int) -> Field:
     ends = [str(summary.get(end, "")) for end in ("least", "most")]
     is_year = is_whole and all(re.fullmatch(r"(19|20)\d\d", one) for one in ends) and bool(words & (_YEARS | _DAYS))
     is_year = is_year or bool(summary.get("is_year"))
+    # Among years there may be a 0 or a 9999; “POB_MIT_AÑO” counts people.
+    has_years = bool(words & _YEARS) and re.fullmatch(r"\d{,4}" if words <= _YEARS else r"(19|20)\d\d|9999", ends[1])
     return Field(
         column.name,
         _choose_key(column.name, place),
@@ -131,7 +133,7 @@ def _describe_column(column: Described, place: int) -> Field:
         visible(column.title or column.name),
         column.type == "TIMESTAMP",
         column.unit,
-        is_code=is_year or column.role in _NO_AMOUNTS or (is_whole and bool(words & (_CODES | _YEARS))),
+        is_code=is_year or column.role in _NO_AMOUNTS or (is_whole and bool(words & _CODES or has_years)),
         is_year=is_year,
         distinct=summary.get("distinct"),
         filled=summary.get("filled", 0),

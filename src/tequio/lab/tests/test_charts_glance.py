@@ -94,6 +94,7 @@ NL = [("Monterrey", "7"), ("Apodaca", "5")]
                     "barras",
                     [("Agua", "7"), ("Luz", "5")],
                 ),
+                ("estado,casos\nQUERETARO ARTEAGA,7\nSONORA,5", "mapa", [("Querétaro", "7"), ("Sonora", "5")]),
                 ("cve_ent,casos\n9,7\n15,5", "mapa", [("Ciudad de México", "7"), ("Estado de México", "5")]),
                 ("clave,concepto,monto\n1001,Agua,7\n1002,Luz,5", "barras", [("Agua", "7"), ("Luz", "5")]),
                 ("tema,moneda,monto\nAgua,MXN,7\nLuz,MXN,5\nLuz,USD,9", "barras", [("Agua", "7"), ("Luz", "5")]),
@@ -114,6 +115,10 @@ def test_keys_are_known_in_each_way_of_writing_them_and_other_numbers_are_none(w
         *((one, "3", "5000", True) for one in ("Importe", "POB_TOT", "Número de personas", "arboles")),
         *((one, "3", "5000", False) for one in ("Tasa de robos", "% Población", "Índice", "precio_unitario")),
         *((one, "3", "5000", None) for one in ("CVE_LOC", "No. de contrato", "Mes", "partida", "coord_x", "LOC")),
+        *((one, "3", "50000", False) for one in ("SDT_mg/L", "hab/km2", "Robos por 100 mil", "NMP/100_mL", "ton_ha")),
+        *((one, "3", "50000", True) for one in ("POB_MIT_AÑO", "Altas/Bajas", "Importe por partida")),
+        ("ALC", "26.6", "1650.5", False),
+        ("Año", "0", "9999", None),
         ("IRS", "-1.5", "6.8", False),
         ("Monto", "1.5", "6.8", True),
         ("corte", "2010", "2020", None),
@@ -125,3 +130,19 @@ def test_amounts_add_up_rates_do_not_and_keys_are_no_quantity(name, least, most,
     summary = {"least": least, "most": most, "filled": 90, "distinct": 90}
     found = choose_quantity([Column(name=name, kind=kind, type=type_, summary=summary)])
     assert (found and found.adds_up) == adds_up
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("text", "title", "is_shown"),
+    [
+        ("fase,monto\nAprobado,70\nPorcentaje,9\nAprobado,50\nPorcentaje,8", "Número de filas por fase", False),
+        ("año,area,meta\n2024,Agua,100\n2024,Luz,100", "Número de filas por año", False),
+        ("tema,total,Gastos › Importe\nAgua,9,7\nLuz,9,5", "Suma de importe por tema", True),
+    ],
+)
+def test_the_first_chart_sums_only_what_varies_and_is_of_one_kind(world, at, text, title, is_shown):
+    version = worlds.publish_data(world, at, text + "\n")
+    wish = choices.complete_wish(version, read_wish(Asking(version, ""), list(version.columns.all())))
+    assert draw_figure(choices.ask_wish(version, wish)).title == title
+    assert bool(draw_glance(version, "")["figures"]) == is_shown

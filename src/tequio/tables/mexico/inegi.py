@@ -40,29 +40,32 @@ class State:
     also: tuple[str, ...] = ()
 
 
+_CAPITAL = ("Distrito Federal", "D.F.", "México D.F.", "Cd. de México", "CDMX")
+_MEXICO = ("Estado de México", "Edo. de México", "Edomex", "EdoMéx", "Edo. México", "Edo. Méx.", "Edo. de Méx.")
+_VERACRUZ = ("Veracruz", "Veracruz-Llave", "Veracruz Llave", "Veracruz de la Llave", "Veracruz Ignacio de la Llave")
 STATES = (
     State("01", "Aguascalientes", "Ags.", "MX-AGU", "AS", (20, 20)),
     State("02", "Baja California", "BC", "MX-BCN", "BC", (21, 22), ("Baja California Norte", "B.C.")),
     State("03", "Baja California Sur", "BCS", "MX-BCS", "BS", (23, 23), ("B.C.S.",)),
     State("04", "Campeche", "Camp.", "MX-CAM", "CC", (24, 24)),
-    State("05", "Coahuila de Zaragoza", "Coah.", "MX-COA", "CL", (25, 27), ("Coahuila",)),
+    State("05", "Coahuila de Zaragoza", "Coah.", "MX-COA", "CL", (25, 27), ("Coahuila", "Coahuila Zaragoza")),
     State("06", "Colima", "Col.", "MX-COL", "CM", (28, 28)),
     State("07", "Chiapas", "Chis.", "MX-CHP", "CS", (29, 30)),
     State("08", "Chihuahua", "Chih.", "MX-CHH", "CH", (31, 33)),
-    State("09", "Ciudad de México", "CDMX", "MX-CMX", "DF", (1, 16), ("Distrito Federal", "D.F.", "México D.F.")),
+    State("09", "Ciudad de México", "CDMX", "MX-CMX", "DF", (1, 16), _CAPITAL),
     State("10", "Durango", "Dgo.", "MX-DUR", "DG", (34, 35)),
     State("11", "Guanajuato", "Gto.", "MX-GUA", "GT", (36, 38)),
     State("12", "Guerrero", "Gro.", "MX-GRO", "GR", (39, 41)),
     State("13", "Hidalgo", "Hgo.", "MX-HID", "HG", (42, 43)),
     State("14", "Jalisco", "Jal.", "MX-JAL", "JC", (44, 49)),
-    State("15", "México", "Mex.", "MX-MEX", "MC", (50, 57), ("Estado de México", "Edo. de México", "Edomex", "EdoMéx")),
-    State("16", "Michoacán de Ocampo", "Mich.", "MX-MIC", "MN", (58, 61), ("Michoacán",)),
+    State("15", "México", "Mex.", "MX-MEX", "MC", (50, 57), _MEXICO),
+    State("16", "Michoacán de Ocampo", "Mich.", "MX-MIC", "MN", (58, 61), ("Michoacán", "Michoacán Ocampo")),
     State("17", "Morelos", "Mor.", "MX-MOR", "MS", (62, 62)),
     State("18", "Nayarit", "Nay.", "MX-NAY", "NT", (63, 63)),
     State("19", "Nuevo León", "NL", "MX-NLE", "NL", (64, 67), ("N.L.",)),
     State("20", "Oaxaca", "Oax.", "MX-OAX", "OC", (68, 71)),
     State("21", "Puebla", "Pue.", "MX-PUE", "PL", (72, 75)),
-    State("22", "Querétaro", "Qro.", "MX-QUE", "QT", (76, 76), ("Querétaro de Arteaga",)),
+    State("22", "Querétaro", "Qro.", "MX-QUE", "QT", (76, 76), ("Querétaro de Arteaga", "Querétaro Arteaga")),
     State("23", "Quintana Roo", "Q. Roo", "MX-ROO", "QR", (77, 77), ("Q.R.",)),
     State("24", "San Luis Potosí", "SLP", "MX-SLP", "SP", (78, 79), ("S.L.P.",)),
     State("25", "Sinaloa", "Sin.", "MX-SIN", "SL", (80, 82)),
@@ -70,7 +73,7 @@ STATES = (
     State("27", "Tabasco", "Tab.", "MX-TAB", "TC", (86, 86)),
     State("28", "Tamaulipas", "Tamps.", "MX-TAM", "TS", (87, 89)),
     State("29", "Tlaxcala", "Tlax.", "MX-TLA", "TL", (90, 90)),
-    State("30", "Veracruz de Ignacio de la Llave", "Ver.", "MX-VER", "VZ", (91, 96), ("Veracruz", "Veracruz-Llave")),
+    State("30", "Veracruz de Ignacio de la Llave", "Ver.", "MX-VER", "VZ", (91, 96), _VERACRUZ),
     State("31", "Yucatán", "Yuc.", "MX-YUC", "YN", (97, 97)),
     State("32", "Zacatecas", "Zac.", "MX-ZAC", "ZS", (98, 99)),
 )

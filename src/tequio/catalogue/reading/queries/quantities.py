@@ -26,14 +26,18 @@ _RATE = re.compile(
     r"\b(porc\w*|pct|por ciento|por cada|tasas?|indices?|promedio|prom|media|mediana|proporcion|razon|relacion|capita"
     r"|precio|unitario|tarifa|calificacion|puntaje|avance|cobertura|variacion|grado|esperanza|dias|densidad|diametro"
     r"|altura|profundidad|temperatura|velocidad|rate|index|percent\w*|minim[oa]|maxim[oa])\b"
+    r"|\b(concentracion|rendimiento|percapita|ppm|ppb|ph|mg|ug|nmp|ufc|(hab|ton|kg) (km|ha|m) ?2?)\b"
+    r"|\b(por|x) (\d+|cien|mil|hab|habitante|persona|alumno|hectarea|ha|km ?2?|m ?[23]|metro|litro|kilo|kg|hora)\b"
 )
-_MAIN = re.compile(r"\b(monto|importe|pob ?tot\w*|poblacion|habitantes|ejercido|devengado|brut[oa]|total\w*)\b")
+_PER = re.compile(r"(?i)[%°‰]|\S/(\d+[ _]?)?(m?l|lt|[ck]?m[23²³]?|ha|hab|k?g|ton|s|seg|hr?)(?![^\W_])")
+_RATE_ROW = re.compile(r"(?i)%|(porcentaje|promedio|variaci[oó]n|(tasa|[ií]ndice) de)\b")
+_MAIN = re.compile(r"\b(monto|importe|pob ?(tot|mit)\w*|poblacion|habitantes|ejercido|devengado|brut[oa]|total\w*)\b")
 _SUMMED = re.compile(
     r"\b(costos?|presupuesto|aprobado|modificado|pagado|pagos?|gastos?|ingresos?|egresos?|inversion|sueldos?|salarios?"
     r"|remuneracion\w*|pesos|mdp|cantidad|(numero|num|no) de|personas|casos|viviendas|superficie|hectareas|toneladas"
-    r"|volumen|produccion|valor de\w*)\b"
+    r"|volumen|produccion|pob|mxn|usd|dolares|valor de\w*)\b"
 )
-_SMALL = 100  # decimals below it that nothing calls an amount are taken for a share or an index
+_SMALL = 10_000  # decimals below it that nothing calls an amount are taken for a share, an index or a reading
 
 
 @dataclass(frozen=True)
@@ -46,7 +50,7 @@ class Quantity:
 
 
 def choose_quantity(columns: Sequence[Column], title: str = "", until: int = 9999) -> Quantity | None:
-    """Return the main quantity: one that is mostly filled, that the `title` names, that adds up, the first.
+    """Return the main quantity: mostly filled, that varies, that the `title` names, that adds up, the first.
 
     Of columns that are called by years, the last `until` some year: later ones are forecasts.
     """
@@ -58,14 +62,19 @@ def choose_quantity(columns: Sequence[Column], title: str = "", until: int = 999
     def rank(pair: tuple[Column, Field]) -> tuple[int, ...]:
         said = spell_field(pair[1])
         year = max(map(int, re.findall(r"\b(?:19|20)\d\d\b", said)), default=0)
-        is_sum = _adds_up(*pair)
+        is_sum, is_even = _adds_up(*pair), len(set(_read_ends(pair[0]))) == 1
         named = (asked.isdisjoint(said.split()), not is_sum, not _MAIN.search(said), "total" not in said)
-        return pair[1].filled < rows / 2, *named, not _SUMMED.search(said), year > until, -year
+        return pair[1].filled < rows / 2, is_even, *named, not _SUMMED.search(said), year > until, -year
 
     if not found:
         return None
     column, field = min(found, key=rank)
     return Quantity(field, _adds_up(column, field), months if len(months) > 1 and field in months else ())
+
+
+def holds_rates(column: Column) -> bool:
+    """Tell whether a column of text calls some rows rates and others not: the figures beside it are of both kinds."""
+    return len({bool(_RATE_ROW.match(one["value"])) for one in column.summary.get("common", ())}) > 1
 
 
 def spell_field(field: Field) -> str:
@@ -90,10 +99,10 @@ def _is_quantity(column: Column, field: Field) -> bool:
 
 def _adds_up(column: Column, field: Field) -> bool:
     said = f"{spell_field(field)} {words(field.unit)}"
-    if "%" in field.name + field.label + field.unit or _RATE.search(said):
+    if _PER.search(f"{field.name} {field.label} {field.unit}") or _RATE.search(said):
         return False
     is_small = column.kind == "number" and max(map(abs, _read_ends(column))) <= _SMALL
-    return not is_small or bool(_MAIN.match(said) or _SUMMED.search(said) or field.unit)
+    return not is_small or bool(_MAIN.match(said) or _SUMMED.search(said))
 
 
 def _read_ends(column: Column) -> tuple[float, float]:

@@ -74,7 +74,7 @@ def _count_by(version: Version, grouping: Grouping) -> Answer:
 
 
 def _name_options(choices: Sequence[Grouping] | Sequence[Measuring]) -> dict[str, str]:
-    return {one.key: str(capfirst(str(lower_label(one)))) for one in choices}  # type: ignore[type-var]
+    return {one.key: str(capfirst(str(lower_label(one, is_whole=True)))) for one in choices}  # type: ignore[type-var]
 
 
 def offer_choices(version: Version, wish: Wish) -> list[Select]:

@@ -11,7 +11,7 @@ from tequio.catalogue.explorer.queries import Condition, Field, Grouping, Measur
 from tequio.catalogue.explorer.vocab import MONTH, YEAR, Holds, Test
 from tequio.catalogue.models import Version
 from tequio.catalogue.queries.copies import ask_version
-from tequio.catalogue.reading.queries.quantities import Quantity, choose_quantity, spell_field
+from tequio.catalogue.reading.queries.quantities import Quantity, choose_quantity, holds_rates, spell_field
 from tequio.catalogue.vocab import Role
 from tequio.lab.charts.queries.areas import Areas
 from tequio.lab.charts.queries.titles import find_fixed
@@ -32,11 +32,23 @@ _PERIODS = re.compile(r"^(periodo|ciclo)\b|\bcorte$")
 _WORD = re.compile(r"[^\W\d_]{2}")
 _SAMPLE, _MOST_LOOKED_AT, _LONGEST = 30, 60, 100  # rows; columns; letters of a category
 _YEARS_OF_MONTHS = 4
+_DOUBT = "may-be-totals"
 
 
 def find_quantity(version: Version) -> Quantity | None:
     """Return the main quantity of a version."""
     return choose_quantity(list(version.columns.all()), version.dataset.title, _find_year(version))
+
+
+def is_mixed(version: Version) -> bool:
+    """Tell whether some rows may be totals of others without being marked, or rates among amounts."""
+    columns = list(version.columns.all())
+    unparted = (one for one, field in zip(columns, make_fields(columns), strict=True) if not _is_scale(field))
+    return any(one["code"] == _DOUBT for one in version.quality.get("findings", ())) or any(map(holds_rates, unparted))
+
+
+def _is_scale(field: Field) -> bool:
+    return field.holds == Holds.TEXT and bool(_SCALES.search(spell_field(field)))
 
 
 def _find_year(version: Version) -> int:
@@ -45,7 +57,7 @@ def _find_year(version: Version) -> int:
 
 def choose_chart(version: Version, wish: Wish, areas: Areas | None) -> Wish:
     """Return a wish without groups as one that makes a chart, if any does. Raises Refused and Unavailable."""
-    measure, quantity = wish.measure, None if wish.measure else find_quantity(version)
+    measure, quantity = wish.measure, None if wish.measure or is_mixed(version) else find_quantity(version)
     if quantity:
         measure = Measuring(quantity.field, SUM if quantity.adds_up else AVERAGE)
     fixed = find_fixed(wish)
@@ -67,7 +79,7 @@ def list_limits(version: Version, quantity: Quantity) -> Iterator[Condition]:
         said, is_text = spell_field(field), field.holds == Holds.TEXT
         if not 1 < (field.distinct or 0) < field.filled:
             continue
-        is_scale = is_text and _SCALES.search(said)
+        is_scale = _is_scale(field)
         is_period = not has_period and (field.is_year or (_PERIODS.search(said) and not is_text))
         counted = _count_figures(version, field, quantity) if is_scale or is_period else {}
         if counted and is_scale:
@@ -84,10 +96,11 @@ def _count_figures(version: Version, field: Field, quantity: Quantity) -> dict[A
 
 
 def _choose_axis(version: Version, fixed: set[Field], *, has_figures: bool) -> Grouping | None:
-    """A good category comes first; then time; then any category, and at last a key that repeats."""
+    """First a good category; then time, any category, a key that repeats, and at last what all rows share."""
     columns = list(version.columns.all())
     pairs = zip(columns, make_fields(columns), strict=True)
     fields = [one for column, one in pairs if column.role not in (Role.TOTAL, Role.GEOMETRY)]
+    shared = [one for one in fields if one.distinct == 1 < one.filled and (one.is_year or one.holds == Holds.TEXT)]
     fields = [one for one in fields if one not in fixed and (one.distinct or 0) > 1]
     texts = [one for one in fields if one.holds == Holds.TEXT][:_MOST_LOOKED_AT]
     named = _select_named(version, texts)
@@ -99,6 +112,7 @@ def _choose_axis(version: Version, fixed: set[Field], *, has_figures: bool) -> G
         return time
     others = (one for one in fields if _repeats(one) and one.holds != Holds.OTHER)
     field = best or min(others, key=lambda one: one.is_amount, default=None)
+    field = field or (shared[0] if shared and not any(one.is_amount for one in fields) else None)
     return Grouping(field) if field else None
 
 

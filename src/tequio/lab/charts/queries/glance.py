@@ -20,7 +20,7 @@ from tequio.catalogue.reading.queries.quantities import Quantity
 from tequio.kit.text import fold, list_words
 from tequio.lab.charts.queries.areas import Areas, find_areas, find_own_state, is_total, name_area, name_level
 from tequio.lab.charts.queries.figures import Figure, draw_figure, write_table
-from tequio.lab.charts.queries.first import choose_chart, find_quantity, list_limits
+from tequio.lab.charts.queries.first import choose_chart, find_quantity, is_mixed, list_limits
 from tequio.lab.charts.queries.keeping import make_once
 from tequio.lab.charts.queries.titles import lower_label
 from tequio.lab.charts.vocab import AVERAGE, SUM
@@ -62,7 +62,9 @@ def _write_glance(version: Version, state: str) -> bytes:
 
 def _choose_wish(version: Version) -> dict[str, Any]:
     wish = choose_chart(version, Wish(), None)
-    is_ranked = bool(wish.groups) and not wish.groups[0].is_ordered
+    if is_mixed(version) or not wish.groups or wish.groups[0].field.distinct == 1:
+        return {"figures": []}
+    is_ranked = not wish.groups[0].is_ordered
     if is_ranked and (wish.groups[0].field.distinct or 0) > LEADERS + 2:
         wish = replace(wish, size=LEADERS)
     return {"figures": [], "wish": wish.write_address("")[1:], "shape": Kind.BARS * is_ranked}
@@ -72,14 +74,15 @@ def _draw_areas(version: Version, areas: Areas, state: str) -> dict[str, Any] | 
     quantity = find_quantity(version)
     limits = [one for one in list_limits(version, quantity) if one.field not in areas.fields] if quantity else []
     sums, unplaced = _add_up(version, areas, quantity, limits)
-    if len(sums) < 2:
+    is_single = all(count == 1 for _sum, count in sums.values())
+    if len(sums) < 2 or (not is_single and is_mixed(version)):
         return None
     own, is_mean = find_own_state(version), bool(quantity and not quantity.adds_up)
     states = sorted({key[:2] for key in sums}, key=lambda key: (key != own, fold(USUAL_NAMES[key])))
     states = states if areas.municipality else []
     if state not in states:  # a mean of municipalities is not the rate of their state
         state = states[0] if len(states) == 1 or (states and is_mean and state != COUNTRY) else COUNTRY
-    what = _name_quantity(quantity, is_single=all(count == 1 for _sum, count in sums.values()))
+    what = _name_quantity(quantity, is_single=is_single)
     shown = {key: one for key, one in sums.items() if state in (COUNTRY, key[:2])}
     whole = _join_states(sums) if state == COUNTRY else shown
     called = what if len(whole) == len(shown) else _name_quantity(quantity, is_single=False)

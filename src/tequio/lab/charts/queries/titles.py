@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from dataclasses import replace
+from textwrap import shorten
 
 from django.utils.text import capfirst
 from django.utils.translation import gettext as _
@@ -15,12 +16,17 @@ from tequio.lab.charts.vocab import SUM
 from tequio.lab.plots.queries.sentences import lower_initial
 from tequio.lab.questions.models import Asking
 from tequio.lab.questions.queries import Answer, answer_asking
+from tequio.tables.reading.cells import strip_parent
+
+_LONGEST = 45  # letters of the name of a column that came from a child sheet
 
 
-def lower_label[Choice: (Condition, Grouping, Measuring)](choice: Choice) -> Choice:
-    """Return a choice whose column is called as within a sentence."""
-    label = lower_initial(choice.field.label.replace("_", " "))
-    return replace(choice, field=replace(choice.field, label=label))
+def lower_label[Choice: (Condition, Grouping, Measuring)](choice: Choice, *, is_whole: bool = False) -> Choice:
+    """Return a choice whose column is called as within a sentence; unless `is_whole`, without its parent's name."""
+    label = choice.field.label.replace("_", " ")
+    if not is_whole and (own := strip_parent(label)) != label:
+        label = shorten(own, _LONGEST, placeholder="…")
+    return replace(choice, field=replace(choice.field, label=lower_initial(label)))
 
 
 def find_fixed(wish: Wish) -> set[Field]:

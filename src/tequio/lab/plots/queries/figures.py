@@ -101,7 +101,7 @@ def read_figures(sheet: Sheet) -> Figures:
     figures.measure = figures.measure or ", ".join(one.name for one in figures.series)
     figures.is_cut = sheet.is_cut or len(given) < len(sheet.rows)
     if figures.is_cut:
-        figures.notes.insert(0, _("The answer has more rows: only the first ones are used here."))
+        figures.notes.insert(0, _("There are more figures: only the first ones are used here."))
     if 0 < len(rows) < len(given):
         figures.notes.append(_("Rows called “Total” are not drawn."))
     figures.notes += sheet.notes
