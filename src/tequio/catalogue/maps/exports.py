@@ -30,15 +30,15 @@ def provide_geojson(layer: Layer, tell: Tell = int) -> Path:
     return provide_copy(layer.version, name_geojson(layer), write)
 
 
-def provide_drawing(layer: Layer, amount: str) -> dict[str, Any]:
+def provide_drawing(layer: Layer, amount: str, state: str = "") -> dict[str, Any]:
     """Return what `draw_map` does. Raises Unavailable while this machine makes another file."""
     if layer.size <= AT_ONCE:
-        return draw_map(layer, amount)
+        return draw_map(layer, amount, state)
 
     def write(_parquet: Path, to: Path) -> None:
-        to.write_text(json.dumps(draw_map(layer, amount)), encoding="utf-8")
+        to.write_text(json.dumps(draw_map(layer, amount, state)), encoding="utf-8")
 
-    name = _name_copy(layer, amount, layer.label.name if layer.label else "", "outlines")
+    name = _name_copy(layer, amount, layer.label.name if layer.label else "", f"outlines{state}")
     return dict(json.loads(provide_copy(layer.version, f"{name}.drawing.json", write).read_bytes()))
 
 

@@ -93,6 +93,9 @@ def test_many_points_are_all_counted_and_drawn_once_in_few_paths(client, world, 
 
     assert [one["count"] for one in drawn["legend"]] == [500] * 5
     assert (len(drawn["paths"]), drawn) == (5, draw_map(find_layer(version), "arboles"))
+    page = client.get(version.dataset.get_absolute_url(), {"estado": "01"}).text
+    assert (">Calvillo</text>" in page, "en una cuadrícula" in page) == (True, False)
+    assert "en una cuadrícula" in client.get(address).text
     monkeypatch.setattr(exports, "draw_map", None)
     assert client.get(address).context["drawing"] == drawn
 

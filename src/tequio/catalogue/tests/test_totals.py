@@ -38,6 +38,8 @@ def test_sums_and_rankings_leave_them_out_and_the_table_shows_them(world: Simple
         assert Page(f"{url}tabla/{query}").read("//tr[@class='total']/td[1]") == [
             "República Mexicana (fila de totales)"
         ]
+    (link,) = Page(f"{url}tabla/?municipio=República Mexicana&medir=casos.suma").read("//*[@class='empty stack']//a")
+    assert link == "Usar esos totales"
     asked = f"{url}tabla.json?medir=casos.suma"
     assert [Client().get(asked + more).json()["rows"] for more in ("", "&es_total=si")] == [[[3, 60]], [[1, 60]]]
     assert Client().get(f"{url}respuesta.csv?medir=casos.suma").getvalue().split()[-1] == b"3,60"
@@ -60,7 +62,9 @@ def test_they_are_set_aside_or_called_data_and_that_is_remembered_until_undone(
     with clock.frozen(at):
         dataset, client = worlds.draft(world, at), Client()
         client.force_login(world.liaison.user)
-        first = press(check_here(send_file(world, dataset, at, PLACES), at), "Apartar los totales")
+        first = check_here(send_file(world, dataset, at, PLACES), at)
+        assert client.get(first.get_absolute_url()).text.count("quien sume una columna") == 1
+        first = press(first, "Apartar los totales")
         assert (measure(first), first.is_clean) == ((3, 2), True)
         second = check_here(send_file(world, dataset, at, PLACES.replace("Comala", "Tecomán")), at)
         assert measure(second) == (3, 2)

@@ -22,7 +22,7 @@ from tequio.catalogue.explorer.queries.reading import WishReader
 from tequio.catalogue.explorer.views.controls import Controls, can_link
 from tequio.catalogue.explorer.views.rows import link_row
 from tequio.catalogue.explorer.vocab import BY_COUNT, BY_MEASURE, Holds, Test
-from tequio.catalogue.explorer.wish import Wish
+from tequio.catalogue.explorer.wish import Condition, Wish
 from tequio.catalogue.queries.copies import ask_version
 from tequio.catalogue.views.asked import find_rows
 from tequio.kit.figures import find_share
@@ -96,6 +96,9 @@ def _show_answer(controls: Controls) -> dict[str, Any]:
     sentence, facets = saying.say_answer(wish, found, version.rows), controls.list_facets()
     years = facets.pop(0) if facets and facets[0]["is_years"] else None
     shown = _show_groups(controls, found) if wish.is_grouped else _show_rows(controls)
+    if not found and wish.mark and wish.omits_totals:
+        totals = wish.narrow(Condition(wish.mark, Test.IS, (vocab.YES,)))
+        shown["only_totals_url"] = controls.link(totals) if queries.count_rows(version, totals) else ""
     size = (0, 1) if wish.is_grouped else (found, len(wish.columns or controls.fields))
     files = [
         (

@@ -6,7 +6,7 @@ import math
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
-from functools import cached_property, lru_cache
+from functools import cache, cached_property, lru_cache
 from itertools import groupby
 from typing import Any
 
@@ -21,6 +21,8 @@ from tequio.catalogue.maps.queries.tiles.pyramid import bound_places, sample_pla
 from tequio.catalogue.maps.vocab import MOST_PLACES, MOST_SHAPE_BYTES, SAMPLE_PLACES, TONES
 from tequio.catalogue.vocab import Role
 from tequio.kit.tones import choose_tone, choose_tops
+from tequio.tables.mexico.areas import COUNTRY
+from tequio.tables.mexico.ground import read_ground
 
 SIDE, _MARGIN = 1000, 24
 APART = 300  # so many places are each drawn by themselves, and say their name
@@ -78,13 +80,16 @@ class Frame:
         return round(x), round(y)
 
 
-def draw_map(layer: Layer, amount: str) -> dict[str, Any]:
+def draw_map(layer: Layer, amount: str, state: str = "") -> dict[str, Any]:
     """Return what a template draws, as plain JSON; `amount` names the column of the tones, if any.
 
     Tone 0 is that of places without the amount. Where no row has a place, there is only `unplaced`.
     A layer past the limits is drawn as a tile is made, and `left_out` counts the places that did not fit.
+    With the key of a `state`, only its places are drawn.
     """
     label = layer.label.name if layer.label else ""
+    if state:
+        return _draw_state(layer, state, label, amount)
     if _fits_whole(layer, MOST_PLACES):
         drawing = _draw_places(lambda names: _read_placed(layer, names), label, amount)
         totals = layer.mark.summary.get("totals", 0) if layer.mark else 0
@@ -95,6 +100,20 @@ def draw_map(layer: Layer, amount: str) -> dict[str, Any]:
     sample = _sample_parts(layer, box, [label, amount])
     told = {"unplaced": layer.version.rows - placed, "left_out": placed - len(sample)}
     return _draw_places(lambda _names: sample, label, amount) | told
+
+
+def _draw_state(layer: Layer, state: str, label: str, amount: str) -> dict[str, Any]:
+    states = sorted(read_ground(COUNTRY), key=lambda one: one.key != state)
+    west, south, east, north = states[0].box
+
+    @cache
+    def is_within(x: float, y: float) -> bool:  # outlines are simplified: a place on the coast may lie in none
+        is_near = west <= x <= east and south <= y <= north
+        return is_near and next((one.key for one in states if one.holds((x, y))), state) == state
+
+    places = read_drawable(layer, [one for one in (label, amount) if one])
+    seen = [one for one in places if any(is_within(*(round(n, 2) for n in each.positions[0])) for each in one[0])]
+    return _draw_places(lambda _names: seen, label, amount, Frame(*states[0].box))
 
 
 def _fits_whole(layer: Layer, most: int) -> bool:
@@ -130,11 +149,11 @@ def trace_places(places: Iterable[tuple[list[Stroke], int, str]], frame: Frame, 
     return sorted(paths, key=lambda one: (_KINDS.index(str(one["kind"])), one["tone"]))
 
 
-def _draw_places(read: _Read, label: str, amount: str) -> dict[str, Any]:
-    frame, amounts, placed = survey_places(read([amount] if amount else []), amount)
-    if frame is None:
+def _draw_places(read: _Read, label: str, amount: str, frame: Frame | None = None) -> dict[str, Any]:
+    around, amounts, placed = survey_places(read([amount] if amount else []), amount)
+    if around is None:
         return {}
-    tops = choose_tops(amounts)
+    frame, tops = frame or around, choose_tops(amounts)
     label = label if placed <= APART else ""
     toned = (
         (strokes, choose_tone(cells.get(amount), tops) if amount else TONES - 1, str(cells.get(label) or ""))

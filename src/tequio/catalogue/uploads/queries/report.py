@@ -31,6 +31,7 @@ def describe_report(upload: Upload) -> dict[str, Any]:
     scores = [tell_score(one) | {"question": FAMILIES[one["family"]]} for one in upload.report.get("scores", ())]
     personal = _tell_personal(upload) if upload.stage == Stage.READY else []
     kind, verdict = _tell_verdict(upload, len(losses), len(faults), is_personal=bool(personal))
+    totals = next((one for one in findings if one["code"] in CODES.values()), None)  # it has a place of its own
     problem = upload.report.get("problem")
     return {
         "kind": kind,
@@ -38,10 +39,10 @@ def describe_report(upload: Upload) -> dict[str, Any]:
         "problem": choose_sentence(problem) if problem else "",
         "personal": personal,
         "losses": losses,
-        "faults": faults,
-        "notes": [one for one in kept if one["severity"] == "note"],
+        "faults": [one for one in faults if one is not totals],
+        "notes": [one for one in kept if one["severity"] == "note" and one is not totals],
         "scores": scores,
-        "totals": next((one for one in findings if one["code"] in CODES.values()), None),
+        "totals": totals,
     }
 
 
