@@ -119,16 +119,11 @@ def prepare_version(
             checked.hold_file(file, checked.Terms(limits=limits, totals=Totals(asked.totals)), part=part)
         )
         tell("screening")
-        if not held.table.rows:
-            raise Unreadable("no-rows", _("The table has a header and no rows. Check that you chose the right file."))
-        screening.refuse_named_people(held.table)
-        held = replace(held, found=forgive_spaces(held.table, held.found))
+        held = _admit_table(held)
         decided = screening.select_decisions(held, asked.decisions, asked.seen)
         findings, faults = _review_table(held, decided)
         marked = held if decided.by else mark_totals(held)
-        screened = screening.treat_table(marked, decided, asked.seen)
-        if screened.is_treated:
-            screened = replace(screened, found=forgive_spaces(screened.table, screened.found))
+        screened = _forgive_again(screening.treat_table(marked, decided, asked.seen))
         report = _tell_screening(held, screened, decided) | {"faults": faults, "sheets": list(sheets)}
         report |= tell_joining(file, held.table, list(sheets), is_chosen=bool(part))
         if screened.open or screened.problem:
@@ -152,6 +147,18 @@ def prepare_version(
     report |= {"preview": preview, "changes": changes, "changed": examples}
     told = tell_quality(screened, version, decided, len(marked.table.columns))
     return Prepared(into, version.id, source, version.rows, hashes, columns, told, changes, report)
+
+
+def _admit_table(held: checked.Held) -> checked.Held:
+    if not held.table.rows:
+        raise Unreadable("no-rows", _("The table has a header and no rows. Check that you chose the right file."))
+    screening.refuse_named_people(held.table)
+    return replace(held, found=forgive_spaces(held.table, held.found))
+
+
+def _forgive_again(one: Screened) -> Screened:
+    """A table that was treated was also assessed anew."""
+    return replace(one, found=forgive_spaces(one.table, one.found)) if one.is_treated else one
 
 
 def _inspect_version(

@@ -96,21 +96,26 @@ def _show_answer(controls: Controls) -> dict[str, Any]:
     sentence, facets = saying.say_answer(wish, found, version.rows), controls.list_facets()
     years = facets.pop(0) if facets and facets[0]["is_years"] else None
     shown = _show_groups(controls, found) if wish.is_grouped else _show_rows(controls)
-    if not found and wish.mark and wish.omits_totals:
-        totals = wish.narrow(Condition(wish.mark, Test.IS, (vocab.YES,)))
-        shown["only_totals_url"] = controls.link(totals) if queries.count_rows(version, totals) else ""
+    shown["only_totals_url"] = "" if found else _link_only_totals(controls)
     size = (0, 1) if wish.is_grouped else (found, len(wish.columns or controls.fields))
+    whole = wish.change(size=0)
     files = [
-        (
-            name,
-            wish.change(size=0).write_address(address_of("catalogue:take_answer", *map(str, version.address), ending)),
-        )
+        (name, whole.write_address(address_of("catalogue:take_answer", *map(str, version.address), ending)))
         for ending, name in (("xlsx", "Excel"), ("csv", "CSV"), ("json", "JSON"))
         if size[0] <= exports.count_most_rows(ending, size[1])
     ]
-    told = {"sentence": sentence, "description": f"{version.dataset}. {sentence} {shown.get('leaders', '')}"}
+    shown |= {"sentence": sentence, "description": f"{version.dataset}. {sentence} {shown.get('leaders', '')}"}
     most = exports.count_most_rows("xlsx" if files else "csv", size[1])
-    return shown | told | {"found": found, "years": years, "facets": facets, "files": files, "most_rows": most}
+    return shown | {"found": found, "years": years, "facets": facets, "files": files, "most_rows": most}
+
+
+def _link_only_totals(controls: Controls) -> str:
+    """Return the address of the same figures of the totals that were left out, if the conditions let any through."""
+    wish = controls.wish
+    if not (wish.mark and wish.omits_totals):
+        return ""
+    totals = wish.narrow(Condition(wish.mark, Test.IS, (vocab.YES,)))
+    return controls.link(totals) if queries.count_rows(controls.version, totals) else ""
 
 
 def _show_rows(controls: Controls) -> dict[str, Any]:

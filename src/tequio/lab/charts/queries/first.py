@@ -17,6 +17,7 @@ from tequio.lab.charts.queries.areas import Areas
 from tequio.lab.charts.queries.titles import find_fixed
 from tequio.lab.charts.vocab import AVERAGE, FEW_ROWS, MOST_PARTS, SUM
 from tequio.tables.query.question import MOST_ROWS, Question
+from tequio.tables.totals.choice import DOUBTED
 
 _TELLING = re.compile(
     r"\b(dependencia|institucion|sujeto obligado|municipio|alcaldia|entidad|concepto|capitulo|programa|tema|delito"
@@ -32,7 +33,6 @@ _PERIODS = re.compile(r"^(periodo|ciclo)\b|\bcorte$")
 _WORD = re.compile(r"[^\W\d_]{2}")
 _SAMPLE, _MOST_LOOKED_AT, _LONGEST = 30, 60, 100  # rows; columns; letters of a category
 _YEARS_OF_MONTHS = 4
-_DOUBT = "may-be-totals"
 
 
 def find_quantity(version: Version) -> Quantity | None:
@@ -44,7 +44,8 @@ def is_mixed(version: Version) -> bool:
     """Tell whether some rows may be totals of others without being marked, or rates among amounts."""
     columns = list(version.columns.all())
     unparted = (one for one, field in zip(columns, make_fields(columns), strict=True) if not _is_scale(field))
-    return any(one["code"] == _DOUBT for one in version.quality.get("findings", ())) or any(map(holds_rates, unparted))
+    codes = {one["code"] for one in version.quality.get("findings", ())}
+    return DOUBTED in codes or any(map(holds_rates, unparted))
 
 
 def _is_scale(field: Field) -> bool:
