@@ -27,7 +27,7 @@ from tequio.tables.reading.likeness import (
     usual_kinds,
 )
 from tequio.tables.reading.sheet import Row
-from tequio.tables.reading.subheader import is_units
+from tequio.tables.reading.subheader import is_numbering, is_units
 
 END = 1 << 62  # after the last row
 _TITLES = 4  # lone rows above the header of a second table
@@ -101,7 +101,8 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
     body.take("comment-rows", _comments(body.without(suspects), top, len(header)))
     top = body.without(top)
-    if len(top) > 1 and len(header) > 1 and is_units(top[0][1], [cells for _number, cells in top[1:]]):
+    below = [cells for _number, cells in top[1:]]
+    if below and len(header) > 1 and (is_units(top[0][1], below) or is_numbering(top[0][1], below, header)):
         body.take("units-row", top[:1])
     body.take("subtotal-rows", subtotals.find(table.between, body.without(suspects), is_blank | body.numbers))
     _take_end(body, table, len(header), is_blank)

@@ -1,12 +1,14 @@
-"""Columns that speak by colour alone, as a timetable or a traffic light does: their cells are empty, and some painted.
+"""Colours that say something: in the empty cells of a timetable or a traffic light, or behind a few values.
 
 The first rows tell. A colour that a cell with a value has in the same row is that row's, a band or a total.
 """
 
 from __future__ import annotations
 
+from collections import Counter
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
+from itertools import pairwise
 
 from tequio.kit.ordinal import name_column
 from tequio.kit.tongue import ngettext
@@ -16,6 +18,7 @@ from tequio.tables.reading.sheet import Row
 
 ROWS, COLUMNS = 100, 200  # of a sheet, in which colours are looked at
 _MOST_STYLES = 200_000
+_BAND = 0.7  # of the values of a row have a colour that is the row's
 _WHITES = {"rgb=FFFFFF", "theme=0", "indexed=1", "indexed=9", "indexed=65"}
 
 
@@ -37,7 +40,7 @@ class Colours:
             self.rows[row[0]] = filled
 
     def findings(self, header: Sequence[str], left: int) -> Iterator[Finding]:
-        """Say which named columns have colours and no values."""
+        """Say which named columns have colours and no values, and which values a colour singles out."""
         filled = set().union(*self.rows.values())
         usual = {row: {self.painted.get((row, left + at)) for at in some} - {None} for row, some in self.rows.items()}
         cells: list[tuple[int, int]] = []
@@ -53,6 +56,33 @@ class Colours:
             )
             at = [Example(row, f"{name_column(column + 1)}{row}") for row, column in sorted(cells)]
             yield warning("colours-only", says, count=len({column for _row, column in cells}), at=at).as_loss()
+        if cells := self._find_singled(left):
+            says = ngettext(
+                "A colour singles out 1 cell of the first rows, and colours are not read. If it means something, "
+                "write that in a column.",
+                "Colours single out %(n)s cells of the first rows, and colours are not read. If they mean something, "
+                "write that in a column.",
+            )
+            at = [Example(row, f"{name_column(column + 1)}{row}") for row, column in cells]
+            yield warning("coloured-cells", says, count=len(cells), at=at).as_loss()
+
+    def _find_singled(self, left: int) -> list[tuple[int, int]]:
+        """Return the values that are painted unlike both their row and their column, at no regular step."""
+        columns: dict[int, dict[int, str]] = {}
+        for row, some in self.rows.items() if self.painted else ():
+            own = {left + at: self.painted.get((row, left + at), "") for at in some}
+            colour, times = Counter(own.values()).most_common(1)[0]
+            if not colour or times < min(_BAND * len(own), max(2, len(own) - 1)):
+                for column in list(own)[1:]:  # the first names the row, and its colour tells its level
+                    columns.setdefault(column, {})[row] = own[column]
+        cells: list[tuple[int, int]] = []
+        for column, own in columns.items():
+            often = Counter(own.values())
+            usual = "" if often[""] * 4 > len(own) else often.most_common(1)[0][0]
+            odd = [row for row, colour in own.items() if colour not in {"", usual}]
+            if len(odd) < 3 or {after - one for one, after in pairwise(odd)} != {max(2, odd[1] - odd[0])}:
+                cells += [(row, column) for row in odd]
+        return sorted(cells)
 
 
 @dataclass

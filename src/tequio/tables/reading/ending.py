@@ -27,6 +27,7 @@ from tequio.tables.reading.likeness import TYPED, is_filler, row_text, usual_kin
 from tequio.tables.reading.sheet import Row
 
 TAIL = 200  # rows at the end that tail wants to see
+_LONG = 12  # letters of a text that neighbours seldom share
 
 TOTAL = re.compile(
     r"(?:(?:gran|grand)\s+)?(?:sub\s?-?)?(?:total(?:es)?|t o t a l(?: e s)?|sumas?|sum)"
@@ -48,6 +49,7 @@ _FOOTER = re.compile(
 _FOOTNOTE = re.compile(
     r"\*|\d{1,2}/\s|\([\da-z]{1,2}\)\s|[a-z]/\s|[¹²³⁴⁵⁶⁷⁸⁹©]|Fuentes?\s+[A-Z]{3,}\b|\(?\d+ (?:rows?|filas?)\b"
 )
+_CALL = re.compile(r"(?:[a-zA-Z]|\d{1,2})/|/(?:[a-z]|\d{1,2})|\*{1,3}|[¹²³⁴⁵⁶⁷⁸⁹]/?")  # of a note, in a cell of its own
 _SUMMARY = re.compile(r"promedios?|medias?|medianas?|m[aá]ximos?|m[ií]nimos?|porcentajes?|%", re.IGNORECASE)
 _CITATION = re.compile(r", .*\b(?:19|20)\d\d\W*$|https?://|www\.")
 _NOTHING = re.compile(r"\$?\s*0+(?:[.,]0+)?\s*%?|\x1a")  # the second ends a file of DOS
@@ -75,7 +77,7 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
     strays: list[int] = []
     loose: list[Row] = []  # below a total or a footer they are footers, below data they are ragged data
     for index in range(len(rows) - 1, -1, -1):
-        number, cells = rows[index]
+        number, cells = rows[index][0], _unmerge(rows[index][1])
         filled = where_filled(cells)
         if not filled:
             if all(data.is_parted(one) for _number, one in loose):
@@ -103,6 +105,14 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
     return Tail(tuple(sorted(totals)), tuple(sorted(footers)), tuple(sorted(strays)))
 
 
+def _unmerge(cells: Cells) -> list[str | None]:
+    """Return a row with a long text only once, where merged cells repeat it."""
+    return [
+        None if cell == before and len(cell or "") > _LONG and kind_of(cell) == "text" else cell
+        for before, cell in pairwise([None, *cells])
+    ]
+
+
 class _Data:
     """What the rows of data near the end are like, to tell others from them."""
 
@@ -120,7 +130,9 @@ class _Data:
         self.is_spaced = gaps > 1 and gaps * 2 > len(wide)
 
     def is_footer(self, cells: Cells, filled: Sequence[int]) -> bool:
-        first, text = filled[0], text_of(cells[filled[0]])
+        first, text = filled[0], text_of(cells[filled[0]]).lstrip("“”\"«‘'")
+        if len(filled) == 2 < self.width and first <= 1 and _CALL.fullmatch(text):
+            return " " in text_of(cells[filled[1]]) and self.beginnings[text] < 2
         if self.width < 2 or kind_of(text) != "text":
             return False
         if ":" not in text and self.beginnings[text.partition(" ")[0]] > 1:  # “Nota 3” below “Nota 1” and “Nota 2”

@@ -128,6 +128,10 @@ def _find_stepped(rows: Sequence[Cells], start: int, spans: Sequence[Span]) -> t
     """Return the rows of a header of merged cells of which none is wide, though together they name the columns."""
     above = (at for at in reversed(range(max(0, start - _TALLEST), start)) if where_filled(rows[at]))
     found = list(takewhile(lambda at: could_name(rows[at]) and not _is_label(rows[at]), above))
+    top = min((span.top for span in spans if span.top in found and span.bottom > span.top), default=0)
+    while top - 1 in found and len(where_filled(rows[top - 1])) > 1:
+        top -= 1
+    found = [at for at in found if at >= top]
     while found and len(where_filled(rows[found[-1]])) == 1:  # titles
         found.pop()
     named = {column for at in found for column in where_filled(rows[at])}

@@ -83,7 +83,7 @@ def _read_workbook(path: Path, part: str, scratch: Path, limits: Limits) -> Shee
             from tequio.tables.reading.stack import stack_sheets
 
             return stack_sheets(book, parts, scratch)
-        chosen = int(part) if part.isdecimal() else None if part in ("", ALL_SHEETS) else part
+        chosen = None if part in ("", ALL_SHEETS) else part
         tab, sheet = book.find_table(chosen)
         sheet, joined = transparency.read_format(book, tab, sheet, is_whole=chosen is None)
         sheet.findings[:0] = book.describe_tabs(tab, joined, is_chosen=chosen is not None)

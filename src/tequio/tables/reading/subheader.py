@@ -19,6 +19,24 @@ _UNIT = re.compile(
 _RULE = re.compile(r":?[-=_–—]+:?")
 _SHORT_NAME = re.compile(r"[^\W\d_][\w.]*")
 _TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
+_MARK = re.compile(r"\(?\s*(\d{1,2}|[a-z])\s*\)?(?:\s*=[\w\s()+*/%–−-]+)?", re.IGNORECASE)  # 2, (b), 3 = (1 + 2)
+
+
+def is_numbering(row: Cells, below: Sequence[Cells], header: Sequence[str]) -> bool:
+    """Say whether the first row numbers the columns of figures, and has nothing of its own where others have a name."""
+    merged = {
+        at for at, name in enumerate(header[: len(row)]) if " ".join(text_of(row[at]).split()) in name.split(" / ")
+    }
+    filled = [at for at in where_filled(row) if at not in merged]
+    texts = [text_of(row[at]) for at in filled]
+    marks = [found[1].lower() for text in texts if (found := _MARK.fullmatch(text))]
+    if len(marks) < max(3, len(texts)):
+        return False
+    if marks != [str(place + 1) for place in range(len(marks))]:
+        is_lettered = all(map(str.isalpha, marks)) and marks == sorted(set(marks))
+        return is_lettered and len(named_columns(row, below)) * 2 > len(marks)
+    is_named = all("text" in map(kind_of, one[: filled[0]]) for one in below[:3])
+    return "=" in "".join(texts) or (is_named and len(recurring_columns(row, below)) * 2 < len(marks))
 
 
 def is_units(row: Cells, below: Sequence[Cells]) -> bool:

@@ -123,6 +123,8 @@ class Survey:
         if top is None:
             return _TABLE
         name, rows = _fold(tab.name), [list(cells.values()) for _number, cells in top]
+        if CHILD_SHEET.fullmatch(tab.name) and _fold(rows[-1][0]) == "id":  # a header and no rows
+            return _WORDS
         wide = [row for row in rows if len(row) > 1]
         if _DICTIONARY.fullmatch(name) or self._describes_columns(tab, wide):
             return _ABOUT_DATA

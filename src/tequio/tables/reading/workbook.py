@@ -142,9 +142,9 @@ def _book(package: Package | Xls | Page) -> Xlsx | Ods | Xls | Page:
 
 
 def _choose_tab(tabs_: Sequence[Tab], sheet: str | int) -> Tab:
-    for tab in tabs_:
-        if sheet in (tab.name, tab.number):
-            return tab
+    named = [tab for tab in tabs_ if tab.name == sheet]
+    if found := named or [tab for tab in tabs_ if str(tab.number) == str(sheet).lstrip("0")]:
+        return found[0]
     names = ", ".join(tab.name for tab in tabs_)
     says = _("The workbook has no sheet “%(sheet)s”. It has: %(names)s.")
     raise Unreadable("no-such-sheet", says, sheet=str(sheet), names=names)

@@ -113,7 +113,7 @@ def prepare_version(
     `tell` hears of each step after the reading: screening, writing, comparing.
     """
     sheets = list_sheets(file)
-    part = ALL_SHEETS if sheets and asked.sheet == ALL_SHEETS else str(sheets.get(asked.sheet, ""))
+    part = asked.sheet if sheets and asked.sheet in (ALL_SHEETS, *sheets) else ""
     with ExitStack() as stack:
         held = stack.enter_context(
             checked.hold_file(file, checked.Terms(limits=limits, totals=Totals(asked.totals)), part=part)

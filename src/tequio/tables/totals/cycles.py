@@ -40,7 +40,10 @@ def find_in_rounds(table: Figures, found: Collection[int], read: Reader) -> tupl
                 break
             totals |= more
         if totals:
-            there = {one for (one,) in table.ask("SELECT rowid FROM data")}
+            bare = " AND ".join(f"{one.value} IS NULL" for one in table.amounts)
+            headings = {one - 1 for one in firsts if heads}  # they name their groups, and add up nothing
+            rows = table.ask(f"SELECT rowid, {bare} FROM data")
+            there = {one for one, is_bare in rows if not (is_bare and one in headings)}
             sure, alike = (
                 {at for one in some for at in range(one - heads, min(ends[one], one - heads + size))} & there
                 for some in (totals, doubt_alike(lines, totals))

@@ -88,7 +88,15 @@ def test_what_any_form_has_above_its_header_is_no_warning(tmp_path: Path) -> Non
 
 
 @pytest.mark.parametrize(
-    ("painted", "losses"), [("D3", {"colours-only": ["D3"]}), ("A3 B3 C3 D3", {}), ("D2 D3 D4", {})]
+    ("painted", "losses"),
+    [
+        ("D3", {"colours-only": ["D3"]}),
+        ("A3 B3 C3 D3", {}),
+        ("D2 D3 D4", {}),
+        ("B3", {"coloured-cells": ["B3"]}),
+        ("B2 B3 B4", {}),
+        ("B4 C4", {}),
+    ],
 )
 def test_colours_in_place_of_values_are_told(tmp_path: Path, painted: str, losses: object) -> None:
     def change(sheet: Any) -> None:

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 from collections.abc import Callable
 from pathlib import Path
+from typing import Any
 
 import openpyxl
 import pytest
 
 from tequio.tables.reading import workbook
 from tequio.tables.reading.sheet import Sheet
-from tequio.tables.reading.tests.makers import ods_of, ods_rows, said, whole
+from tequio.tables.reading.tests.makers import ods_of, ods_rows, said, whole, workbook_of
 from tequio.tables.tests.brought import bring, reference_table
 
 Rows = list[list[object]]
@@ -117,3 +118,36 @@ def test_a_table_goes_on_only_under_the_same_subject(tmp_path: Path, one: Rows, 
     path = ods_of(tmp_path / "x.ods", ("Parques", ods_rows(one + rows)), ("Tesorería", ods_rows(other + rows)))
 
     assert lost(workbook.read(path)) == {code: "Tesorería"}
+
+
+@pytest.mark.parametrize(("part", "name"), [("2", "2"), ("2024", "2024"), ("4", "2024")])
+def test_the_name_of_a_sheet_wins_over_a_position(make: Make, part: str, name: str) -> None:
+    sheet = workbook.read(make(dict.fromkeys(("Indice", "1", "2", "2024"), DATA[:3])), sheet=part)
+
+    assert (sheet.name, len(whole(sheet))) == (name, 2)
+
+
+def test_a_child_sheet_without_rows_is_no_loss(make: Make) -> None:
+    sheet = workbook.read(
+        make({"Obras": DATA[:3], "Tabla_444": [[None, 1, 1], [None, 571, 572], ["ID", "Obra", "Lugar"]]})
+    )
+
+    assert (len(whole(sheet)), lost(sheet)) == (2, {})
+
+
+def test_a_title_with_the_number_of_its_table_stays_out_of_a_stepped_header(tmp_path: Path) -> None:
+    head: Rows = [
+        ["Población", None, None, None, None, "Cuadro 14"],
+        [],
+        ["Municipio", "Nivel"],
+        [None, "Ninguno", "Básica", None, "Media"],
+        [None, None, "Primaria", "Secundaria"],
+    ]
+
+    def merge(sheet: Any) -> None:
+        for cells in ("A3:A5", "B3:E3", "B4:B5", "C4:D4", "E4:E5"):
+            sheet.merge_cells(cells)
+
+    sheet = workbook.read(workbook_of(tmp_path / "x", [*head, *([f"M{n}", 5, n, 9, 7, 8] for n in range(4))], merge))
+
+    assert (sheet.header[0], len(whole(sheet))) == ("Municipio", 4)

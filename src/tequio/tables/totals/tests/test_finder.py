@@ -44,6 +44,8 @@ TABLES = {
     "¶22 d,45678.03¶>C. Ayudas,7060.55¶41 e,7060.55¶>D. Bienes,592.29¶51 f,592.29",
     "rounds of rows": "ramo,p,momento,n¶>Uno,,,0¶>,,Aprobado,35801¶>,,Ejercido,33478¶,P1,,0¶,,Aprobado,12345"
     "¶,,Ejercido,11357¶,P2,,0¶,,Aprobado,23456¶,,Ejercido,22121",
+    "a heading without figures": "ramo,p,momento,n¶Uno,,,¶>,,Aprobado,35801¶>,,Ejercido,33478¶,P1,,¶,,Aprobado,12345"
+    "¶,,Ejercido,11357¶,P2,,¶,,Aprobado,23456¶,,Ejercido,22121",
     "an account's total that is wrong": "c,n¶a,1500¶b,1124¶c,731¶>TOTAL RAMO 33,9000¶d,146",
     "rates of a state": "entidad,municipio,tasa¶>Colima,,4¶Colima,a,2¶Colima,b,7¶>Sonora,,5¶Sonora,c,3¶Sonora,d,9",
     "rows without numbers": "m,a¶Subtotal,4¶Romita,¶Silao,",
