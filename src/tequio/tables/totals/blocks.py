@@ -118,6 +118,8 @@ class Stack:
             if not value or (off and (off << _CLOSE > abs(value) or not (is_loose or off <= ONE * rounding))):
                 continue
             parts = [one for at in self.places[start:] if (one := self.lines[at][2][column])]
+            if off and 2 * off >= abs(value - max(parts, key=abs, default=0)):
+                continue  # it is only near its largest part
             unit = gcd(value, *parts)
             if not off or (len(parts) > 1 and (is_loose or off <= gcd(unit, ONE) * rounding)):
                 found[value] = log2(1 + abs(value) / (unit + 2 * off)) if len(parts) > 1 else 0

@@ -170,7 +170,8 @@ def test_no_value_is_the_columns_own() -> None:
     found = brought({**kept, **typed})
 
     assert {one: found.cells(one) for one in kept} == kept
-    assert graves(found) == losses(found) == {("edad", "missing-words-merged"), ("hijos", "missing-words-merged")}
+    assert losses(found) == {("edad", "missing-words-merged"), ("hijos", "missing-words-merged")}
+    assert graves(found) == {*losses(found), ("", "figures-withheld")}
     assert [found.kinds[one] for one in typed] == ["integer", "integer", "integer", "boolean"]
     assert "pais" not in {one.column for one in found.findings}
 
