@@ -17,7 +17,6 @@ from collections.abc import Iterable, Iterator, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from contextlib import contextmanager
 from dataclasses import dataclass, field, replace
-from importlib import import_module
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
@@ -180,7 +179,7 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
 def _import_beside() -> Iterator[None]:
     """Import what judges a table while DuckDB reads it, which needs no Python."""
     with ThreadPoolExecutor(1) as beside:
-        beside.submit(import_module, "tequio.tables.assessment")
+        beside.submit(__import__, "tequio.tables.assessment")
         yield
 
 

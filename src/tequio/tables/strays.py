@@ -63,8 +63,9 @@ def _may_have_codes(column: Column) -> bool:
 
 def _count_codes(table: Loaded, language: Language, column: Column) -> dict[float, tuple[int, int]]:
     """Return the codes of a column, each with how many cells have it, and the rowid of the first."""
+    within = sorted(one for one in _CODES if float(column.least or 0) <= one <= float(column.most or 0))
     rows = table.connection.execute(
-        f"SELECT CASE WHEN v IN ({', '.join(map(repr, sorted(_CODES)))}) THEN v END, count(*), min(place), min(v), "
+        f"SELECT CASE WHEN v IN ({', '.join(map(repr, within))}) THEN v END, count(*), min(place), min(v), "
         f"max(v) FROM (SELECT rowid AS place, CAST({language.value(column.name)} AS DOUBLE) AS v FROM data) "
         "WHERE v IS NOT NULL GROUP BY 1"
     ).fetchall()

@@ -16,6 +16,7 @@ def main() -> None:
     if words[:1] in (["data"], ["plain"]):
         # Modules come in and none goes: to look for rubbish among them is time lost.
         gc.set_threshold(200_000)
+        sys.setswitchinterval(0.0003)  # a thread that comes back from DuckDB would wait 5 ms for each other one
         from tequio.config.cli import data, plain
     else:
         from tequio.config.cli import whole

@@ -17,6 +17,7 @@ OTHER_ORDER = {Order.DAY_FIRST: MONTH_FIRST, Order.MONTH_FIRST: DAY_FIRST}
 SERIAL = r"[1-6][0-9]{4}([.,][0-9]+)?"  # 1927 to 2091, as a spreadsheet counts days
 # What systems write in a column of days where there is none, and is no day itself. A spreadsheet's zero is 1900-01-00.
 DAY_NOUGHT = "(1900-01-00|0?0[-/]0?1[-/](19)?00|0?1/0?0/(19)?00)( .*)?"
+_PARTED = re.compile(r"[ _09]*[-/.][ _09]*[-/.]")
 _NO_DAY = re.compile(
     r"^ *(?:(?:([089])\1{3}[-/.]\1\1[-/.]\1\1|([089])\2[-/.]\2\2[-/.]\2\2(?:\2\2)?)(?:[ T][09:.]+)?"
     rf"|{DAY_NOUGHT}|[ _]*/[ _]*/[ _]*) *$",
@@ -42,7 +43,7 @@ _TOO_FINE = re.compile(r":\d\d[.,]\d{6}0*[1-9]")
 
 def find_placeholders(written: Written) -> set[str]:
     """Return the cells that are shaped as days and say that there is none: 9999-99-99, 00/00/0000."""
-    shapes = [shape for shape in written.shapes if re.match(r"[ _09]*[-/.][ _09]*[-/.]", shape)]
+    shapes = [shape for shape in written.shapes if _PARTED.match(shape)]
     return {found[0] for found in _NO_DAY.finditer("\n".join(written.cells(shapes)))} & written.times.keys()
 
 

@@ -29,6 +29,7 @@ _MOSTLY = 0.6  # of a column of text: so many days in it are worth a word
 _LONGEST_WORD = 30
 _DIGIT = re.compile("[09]")
 _UNSEEN = re.compile(unseen.UNSEEN)
+_MAY_BE_ODD = re.compile(f"['$€{unseen.SPACES}{unseen.WITHOUT_WIDTH}]")
 _KEY = re.compile("[A-Z./_-]*[09][09A-Z./_-]*( [09]+)*")
 _DAYS = (Kind.DATE, Kind.DATETIME)
 
@@ -42,7 +43,7 @@ def judge(times: Mapping[str, int], *, least: float = LEAST, name: str = "", hab
     """Return how a column is read, from how often each of its cells stands in it."""
     written, called, habits = Written.from_counts(times), Name.from_header(name), habits or Habits()
     found = _judge_cells(written, called, habits, least)
-    odd = [shape for shape in written.shapes if _spell_plainly(shape) != shape.strip(" ")]
+    odd = [shape for shape in filter(_MAY_BE_ODD.search, written.shapes) if _spell_plainly(shape) != shape.strip(" ")]
     if not odd or (
         found.reading.pattern and all(re.fullmatch(found.reading.pattern, one) for one in written.cells(odd))
     ):
@@ -122,7 +123,7 @@ def _guess_boolean(written: Written, missing: tuple[str, ...]) -> Guess:
     """Return the guess of a column of words. Single letters stay: N and S are also north and south."""
     said: dict[str, list[str]] = {}
     for shape in written.shapes:
-        if len(shape) <= _LONGEST_WORD:
+        if len(shape) <= _LONGEST_WORD and " " not in shape.strip():
             said.setdefault(fold_text(shape), []).append(shape)
     for yes, no in YES_NO:
         if len(yes) == 1 or yes not in said or no not in said:

@@ -109,7 +109,8 @@ class Counter:
 
     def _count_blank(self, outside: bytes) -> None:
         doubled = b"\n\r\n" if self._breaks == b"\r\n" else b"\n\n"
-        at, counted, records = outside.find(doubled), 1, self.count.records
+        first = re.search(doubled, outside)  # several times faster than `find`, where there is none
+        at, counted, records = first.start() if first else -1, 1, self.count.records
         while at >= 0:
             records += outside.count(b"\n", counted, at + 1)
             counted = at + 1

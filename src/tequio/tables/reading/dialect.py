@@ -67,6 +67,8 @@ class Dialect:
 def detect(sample: str) -> Dialect:
     """Return the dialect of a file from its beginning, cut at the end of a line."""
     sample = sample[:_LETTERS]
+    if "\\" not in sample and "'" not in sample:
+        return _choose_delimiter(sample, '"', "")
     outside = _QUOTED.sub('""', sample)  # what a well-quoted cell holds says nothing of how the file is written
     usual = _choose_delimiter(sample, '"', _escape(sample, outside, '"'))
     if not _has_single_quotes(outside):
@@ -81,7 +83,7 @@ def _choose_delimiter(sample: str, quote: str, escape: str) -> Dialect:
     if told := TOLD.match(sample):
         return Dialect(told[1], quote, escape, _skips(sample, told[1], quote))
     found = [Dialect(one, quote, escape, _skips(sample, one, quote)) for one in DELIMITERS]
-    regularity = {one: _regularity(rows_of(sample, one)) for one in found}
+    regularity = {one: _regularity(rows_of(sample, one)) if one.delimiter in sample else 0.0 for one in found}
     best = max(found, key=regularity.__getitem__)
     # A column of sentences, some of which hold a comma, is one column.
     return best if regularity[best] >= _LEAST else Dialect(_NONE, quote, escape)
