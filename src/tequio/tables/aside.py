@@ -19,7 +19,6 @@ from tequio.tables.reading.body import END, Body
 from tequio.tables.reading.likeness import row_text
 from tequio.tables.reading.sheet import Row
 from tequio.tables.totals.choice import Totals, tell_doubted, tell_totals
-from tequio.tables.totals.finder import find_totals
 
 _MOST_SUSPECTS = 10_000  # of each sort: more of them are what the table is like
 _MOST_CELLS = 400_000  # of them that are fetched
@@ -159,6 +158,8 @@ class Held:
 
     def find_totals(self, choice: Totals, known: Collection[int]) -> tuple[list[int], list[Finding]]:
         """Return the rowids of the totals among the rows that are left, with the `known`, and what is said of them."""
+        from tequio.tables.totals.finder import find_totals
+
         ids, doubted = find_totals(self.connection, self.columns, self.last, known)
         told = [tell_totals(choice, len(ids), self._show_first(ids))] if ids else []
         if doubted and choice is not Totals.DATA:

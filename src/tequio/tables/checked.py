@@ -168,7 +168,9 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
         source = _open_part(path, part, package, scratch, terms.limits)
         with (
             _import_beside(),
-            loading.load_table(source, scratch=scratch, limits=terms.limits, totals=terms.totals) as table,
+            loading.load_table(
+                source, scratch=scratch, limits=terms.limits, totals=terms.totals, defers_totals=True
+            ) as table,
         ):
             found = _assess_table(table, terms)
             about = {key: said for key, said in (table.about or {}).items() if key in ("title", "description")}

@@ -11,9 +11,10 @@ from __future__ import annotations
 
 import bisect
 import csv
-from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass, field
+from functools import partial
 from math import ceil
 from pathlib import Path
 
@@ -56,6 +57,13 @@ class Loaded:
     origins: Origins | None = None  # of a table that is made of several sheets
     about: Mapping[str, str] | None = None  # of a transparency format: what its head says,
     texts: Collection[str] = ()  # and the columns that it declares as text
+    pending: Callable[[], None] | None = None  # the search for totals, where it was put off
+
+    def find_totals(self) -> None:
+        """Search for totals now, if that was put off: `totals` and `findings` are whole afterwards."""
+        if search := self.pending:
+            self.pending = None
+            search()
 
     def number(self, rowid: int) -> int:
         """Return which row of the file a row of the table is."""
@@ -98,11 +106,12 @@ def load_table(
     limits: Limits = DEFAULT,
     keeps_inner: bool = False,
     totals: Totals = Totals.MARKED,
+    defers_totals: bool = False,
 ) -> Iterator[Loaded]:
     """Hold a file as a table for as long as the block lasts: in memory, and in a scratch folder where it is larger.
 
     With `keeps_inner` only totals and footers at the end are taken out: a second table, headings and comments stay,
-    for whoever must search all that a file says.
+    for whoever must search all that a file says. With `defers_totals`, those that stay wait for `find_totals`.
     """
     rows = source.rows if isinstance(source, Sheet) else None
     size = (
@@ -128,7 +137,6 @@ def load_table(
         told = _take_out(read, held, source.header, margins, keeps_inner=keeps_inner) if margins else []
         if margins:
             told += _drop_unused(made, source.header)
-        told += _take_totals(made, held, totals) if made.rows > 2 and not keeps_inner else []
         # The reader of a sheet kept its headings or totals, and said so.
         twice = {CODES[Totals.MARKED], DOUBTED} | {one.code for one in told if one.code == "section-row"}
         made.findings += [
@@ -136,9 +144,13 @@ def load_table(
             *short_findings([number for number, cells in read.short.items() if cells < len(made.columns)]),
             *long_findings(read.long, len(source.header)),
             *told,
-            *(one for one in source.findings if one.code not in twice),
-            *name_columns(source.header[: len(made.columns)])[1],
         ]
+        if made.rows > 2 and not keeps_inner:
+            made.pending = partial(_take_totals, made, held, totals, len(made.findings))
+        made.findings += (one for one in source.findings if one.code not in twice)
+        made.findings += name_columns(source.header[: len(made.columns)])[1]
+        if totals is Totals.ASIDE or not defers_totals:
+            made.find_totals()
         yield made
 
 
@@ -174,12 +186,11 @@ def _take_out(read: _Read, held: Held, header: Sequence[str], margins: Margins, 
     return findings
 
 
-def _take_totals(made: Loaded, held: Held, choice: Totals) -> list[Finding]:
-    ids, findings = held.find_totals(choice, made.totals)
+def _take_totals(made: Loaded, held: Held, choice: Totals, place: int) -> None:
+    ids, made.findings[place:place] = held.find_totals(choice, made.totals)
     if ids and choice is Totals.ASIDE:
         made.rows -= held.move_aside(f"rowid IN (SELECT {engine.list_numbers(ids)})")
     made.totals = () if choice else ids
-    return findings
 
 
 def _drop_unused(made: Loaded, header: Sequence[str]) -> list[Finding]:

@@ -201,10 +201,11 @@ def _extract(
 
     Of each column come the first `most`, and those as one that differ in nothing that their verdict depends on.
     """
+    # Through `unnest`, or the filter would be pushed down and search each cell once more.
+    search = f"unnest([regexp_extract_all(text, {quote_text(shape)})])"
     asked = (
-        "SELECT at_, found, sum(times)::BIGINT AS cells, min(place) AS place, bool_and(found[1] = text) AS bare FROM ("
-        f"SELECT *, regexp_extract_all(text, {quote_text(shape)}) AS found "
-        f"FROM {_SIFTED} WHERE {where}) WHERE len(found) > 0 GROUP BY at_, found"
+        "SELECT at_, found, sum(times)::BIGINT AS cells, min(place) AS place, bool_and(found[1] = text) AS bare "
+        f"FROM (SELECT *, {search} AS found FROM {_SIFTED} WHERE {where}) WHERE len(found) > 0 GROUP BY at_, found"
     )
     order, all_ = "bare, place, found[1]", "0"
     if most is not None:
