@@ -17,7 +17,7 @@ def build(world: SimpleNamespace, at: datetime) -> None:
     by = {"actor": world.coordination, "at": at}
     rows = [*make_rows(10, "Sueldos"), *make_rows(2, "Museos", to="Archivo Norte"), *make_rows(1, "", day="")]
     world.request_import = bring(world, at, rows)
-    salt, question = "sal", Matching({}, "", ["addressee"], ["Folio", "B", "C"])
+    salt, question = "salt-of-an-import", Matching({}, "", ["addressee"], ["Folio", "B", "C"])
     batch = actions.open_import(jurisdiction=world.jurisdiction, sealed="0" * 64, salt=salt, **by)
     world.asking_import = actions.end_import(
         batch=batch, failure="headings", question=seal_matching(salt, question), **by

@@ -20,6 +20,9 @@ _LEAST = 1_000  # a smaller number may be a sum by chance
 _LEVELS = 8  # times that subtotals among the rows may repeat the whole
 _TRIED = 3  # columns that are added up
 _LABEL = re.compile(FIRST, re.IGNORECASE)
+_WHOLE = re.compile(
+    r"total\b.*|nacional|estatal|(?:todo el )?pa[ií]s|tod[oa]s\b.*|estados unidos mexicanos|rep[uú]blica mexicana", re.I
+)
 _SURE = re.compile(r"sub|\w+ (?:del?|por|en) ", re.IGNORECASE)
 _MEAN = re.compile(r"promedios?\b.{0,30}|media(?: (?:aritm[eé]tica|general|\w+al|del? .{1,20}))?:?", re.IGNORECASE)
 _BESIDE_MEAN = re.compile(r"(?:mediana|moda|m[aá]xim[oa]|m[ií]nim[oa]|desviaci[oó]n(?: \w+)?|total|suma)s?:?", re.I)
@@ -46,6 +49,19 @@ def find(between: Callable[[int, int, int], list[Row]], suspects: Sequence[Row],
             return []
     is_usual = len(found) > 1 and any(size > 1 for _row, size, _is_sure in found)
     return [row for row, size, is_sure in found if is_usual or (is_sure and size > 1)]
+
+
+def find_grand(rows: Sequence[Row]) -> list[Row]:
+    """Return the first or the last row, if it is called as the whole, or nothing, and is the sum.
+
+    0.2.0 offered it; `tables/totals` finds these rows and more.
+    """
+    for number, cells in (rows[0], rows[-1]) if len(rows) > 3 else ():
+        words = [text_of(cell) for cell in cells if kind_of(cell) == "text" and not is_filler(cell)]
+        is_whole = any(map(_WHOLE.fullmatch, words)) or not (words or text_of(cells[0]))
+        if is_whole and _adds_up(cells, [others for at, others in rows if at != number]):
+            return [(number, cells)]
+    return []
 
 
 def find_mean(
