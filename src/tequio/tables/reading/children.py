@@ -187,7 +187,7 @@ class Join:
         """Return what stands beside a record. Of an ID that an earlier one has, only the words of a lone row."""
         key = read_id(cell)
         if not key or key not in child.rows:
-            if key.isdecimal() and key != "0":
+            if child.rows and key.isdecimal() and key != "0":  # a sheet without rows is told once
                 self.seen.add("child-lacking", number, child.start - 1, key)
             return []
         if key not in child.named:

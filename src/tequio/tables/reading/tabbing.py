@@ -126,10 +126,12 @@ class Survey:
         if CHILD_SHEET.fullmatch(tab.name) and _fold(rows[-1][0]) == "id":  # a header and no rows
             return _WORDS
         wide = [row for row in rows if len(row) > 1]
-        if _DICTIONARY.fullmatch(name) or self._describes_columns(tab, wide):
-            return _ABOUT_DATA
         measured = sum(any(kind_of(cell) != "text" for cell in row[1:]) for row in wide)
-        is_wordy = max(map(len, rows)) <= 3 and measured * 2 < max(1, len(wide))
+        is_of_words = measured * 2 < max(1, len(wide))
+        is_index = _ABOUT.fullmatch(name) and is_of_words and self._lists_sheets(name, [row[:1] for row in wide])
+        if is_index or _DICTIONARY.fullmatch(name) or self._describes_columns(tab, wide):
+            return _ABOUT_DATA
+        is_wordy = max(map(len, rows)) <= 3 and is_of_words
         is_short = len(wide) < layout.SAMPLE / 2 or name.startswith(("indice", "index"))
         if is_wordy and ((is_short and _ABOUT.fullmatch(name)) or self._lists_sheets(name, rows)):
             return _ABOUT_DATA
@@ -145,7 +147,7 @@ class Survey:
         return any(
             len(begun & names) >= max(2, 0.6 * len(names), 0.5 * len(rows))
             for other, names in self._headers.items()
-            if other != tab
+            if not self.share_header(tab, other)
         )
 
     def _lists_sheets(self, own: str, rows: Sequence[Sequence[str]]) -> bool:

@@ -47,8 +47,9 @@ def test_children_stand_beside_their_record_whose_amount_stands_once(tmp_path: P
 
 
 def test_children_of_one_row_are_only_more_columns_and_empty_ones_none(tmp_path: Path) -> None:
-    table, _sheet = read(tmp_path, make_format([make_trip("8.0", 150)], COSTS[1:2]))
+    table, sheet = read(tmp_path, make_format([make_trip("8.0", 150, 1)], COSTS[1:2]))
 
+    assert not list_grave(sheet)
     assert next(iter(table)) == "Ejercicio"
     assert [one for one in table if "›" in one] == [
         "Gastos › ID", "Gastos › Concepto", "Gastos › Importe", "Responsables y su cargo › ID",

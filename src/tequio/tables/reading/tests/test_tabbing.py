@@ -67,6 +67,12 @@ def test_what_speaks_of_the_data_is_passed_over_in_a_note(make: Make, name: str)
     assert said(sheet)["cover-sheet"] == 1
 
 
+def test_a_wide_index_that_names_the_sheets_is_passed_over(make: Make) -> None:
+    index: Rows = [["Tabulado", "Tema", "Desglose", "Título"], ["01", "a", "b", "c"], ["02", "d", "e", "f"]]
+
+    assert workbook.read(make({"Índice": index, "01": DATA[:4], "02": DATA[:4]})).name == "01"
+
+
 FIRST: dict[str, Rows] = {
     "Notas": [["alumno", "nota"], ["A1", 7], ["A2", 9]],
     "Índice": [["entidad", "índice"], ["Colima", 0.7], ["Sonora", 0.8]],
