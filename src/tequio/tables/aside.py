@@ -18,7 +18,7 @@ from tequio.tables.reading import ending
 from tequio.tables.reading.body import END, Body
 from tequio.tables.reading.likeness import row_text
 from tequio.tables.reading.sheet import Row
-from tequio.tables.totals.choice import Totals, tell_doubted, tell_totals
+from tequio.tables.totals.choice import Totals, tell_doubted, tell_exceeded, tell_totals
 
 _MOST_SUSPECTS = 10_000  # of each sort: more of them are what the table is like
 _MOST_CELLS = 400_000  # of them that are fetched
@@ -163,7 +163,8 @@ class Held:
         ids, doubted = find_totals(self.connection, self.columns, self.last, known)
         told = [tell_totals(choice, len(ids), self._show_first(ids))] if ids else []
         if doubted and choice is not Totals.DATA:
-            told.append(tell_doubted(len(doubted), self._show_first(doubted)))
+            first = self._show_first(doubted)
+            told.append(tell_exceeded(first) if doubted[0] in ids else tell_doubted(len(doubted), first))
         return ids, told
 
     def _show_first(self, ids: Sequence[int]) -> list[Example]:

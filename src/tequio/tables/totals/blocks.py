@@ -41,6 +41,8 @@ def find_blocks(lines: Sequence[Line]) -> tuple[float, set[int]]:
     blocks = _believe_blocks(lines, Stack(lines).read())
     if not blocks and len(lines) <= _FEW:  # round amounts have few digits that can agree
         blocks = _believe_blocks(lines, Stack(lines, least=_BARE).read())
+    if not blocks and len(lines) <= _FEW:  # a sum by chance may have spoilt a true one
+        blocks = _believe_blocks(lines, Stack(lines, shaped=_CLOSE).read())
     if not blocks:
         return 0, set()
     shapes = _choose_shapes(lines, blocks, _NEARLY_ALL, spare=1)
@@ -57,8 +59,11 @@ def find_blocks(lines: Sequence[Line]) -> tuple[float, set[int]]:
 class Stack:
     """The rows and totals that no total has added up yet. The lines that are `taken` for totals need no right sum."""
 
-    def __init__(self, lines: Sequence[Line], taken: Collection[int] = (), least: int = _CLOSE) -> None:
-        self.lines, self.taken, self.least = lines, taken, least
+    def __init__(
+        self, lines: Sequence[Line], taken: Collection[int] = (), least: int = _CLOSE, shaped: int = 1
+    ) -> None:
+        self.lines, self.taken = lines, taken
+        self.least, self.shaped = least, shaped  # bits of a sum, and of one whose shape is not that of its rows
         self.places: list[int] = []
         self.firsts: list[int] = []  # where the rows of each begin; a row's is its own place
         self.sums: list[tuple[int, ...]] = [(0,) * len(lines[0][2])] if lines else []  # of the first so many
@@ -105,7 +110,7 @@ class Stack:
             bits = self._weigh_sum(start, values, is_loose=is_other and not cost) if start < height else None
             if bits == 0 and not cost and best[1] is None and self._is_only_part(start, shape, values, is_other):
                 best = (0, start)
-            elif bits and bits - cost >= (1 if is_other else self.least) and bits - cost > best[0]:
+            elif bits and bits - cost >= (self.shaped if is_other else self.least) and bits - cost > best[0]:
                 best = (bits - cost, start)
         return best
 

@@ -6,6 +6,7 @@ from collections.abc import Mapping, Sequence
 from enum import StrEnum
 
 from tequio.kit.tongue import Says, ngettext
+from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.finding import Example, Finding, Severity
 
 
@@ -45,6 +46,15 @@ def tell_doubted(count: int, first: Sequence[Example]) -> Finding:
         "file.",
     )
     return Finding(DOUBTED, Severity.WARNING, says, count=count, examples=tuple(first))
+
+
+def tell_exceeded(first: Sequence[Example]) -> Finding:
+    """Say that the rows which count as data hold more than their grand total."""
+    says = _(
+        "The rows that count as data add up to more than this total, so more totals may remain among them. Look for "
+        "rows that count the same thing again, and delete them in the file."
+    )
+    return Finding(DOUBTED, Severity.WARNING, says, examples=tuple(first))
 
 
 def tell_totals(choice: Totals, count: int, first: Sequence[Example]) -> Finding:

@@ -90,7 +90,9 @@ def _list_rounds(table: Figures) -> Iterator[tuple[str, int, int]]:
         whole *= size
         wheres.append(f"{table.labels[column].cell} = {quote_text(said)}")
         places = [at for at in places if rows[at][column + 2] == said]
-        yield " AND ".join(wheres), int(places[0] > 0 and not any(rows[at - 1][1] for at in places)), whole
+        is_short = len(rows) < _SEEN and len(rows) - places[-1] == whole - 1  # the last round, by its heading
+        is_headed = places[0] > 0 and (is_short or not any(rows[at - 1][1] for at in places))
+        yield " AND ".join(wheres), int(is_headed), whole
 
 
 def _find_round(cells: Sequence[str | None]) -> tuple[int, str] | None:

@@ -74,13 +74,15 @@ def read_figures(connection: duckdb.DuckDBPyConnection, columns: Sequence[str], 
     starts = [(last - _SEEN) * place // (_PLACES - 1) for place in range(_PLACES)] if last > _SEEN * _PLACES else []
     wheres = [f"rowid BETWEEN {one} AND {one + _SEEN}" for one in starts] or ["true"]
     rows = connection.execute(" UNION ALL ".join(f"SELECT {cells} FROM data WHERE {one}" for one in wheres)).fetchall()
-    labels, amounts = [], []
+    labels, amounts = list[Label](), list[tuple[bool, bool, str]]()
     for name, column in zip(columns, zip(*rows, strict=True), strict=False):
         seen, called = [text for one in column if (text := text_of(one))], words(name)
         different = list(dict.fromkeys(seen))
         different = different[:: len(different) // _TRIED + 1]
         numbers = [one for one in different if kind_of(one) in ("number", "year")]
-        if not numbers or len(numbers) < 2 * sum(not is_filler(one) for one in {*different} - {*numbers}):
+        names = sum(not is_filler(one) for one in {*different} - {*numbers})
+        is_first = names > 1 and not labels and not amounts and all(map(str.isdecimal, numbers))  # keys among names
+        if not numbers or len(numbers) < 2 * names or is_first:
             labels += [Label(quote_name(name), called, seen, None in column)] if seen else []
         elif _is_key(called, seen, numbers):
             labels.append(Label(quote_name(name), called, seen, None in column))

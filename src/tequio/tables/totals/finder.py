@@ -24,6 +24,7 @@ from tequio.tables.totals.cycles import find_in_rounds
 from tequio.tables.totals.figures import LONGEST, Figures, Label, is_serial, read_figures, select_rest
 from tequio.tables.totals.keys import find_by_keys
 from tequio.tables.totals.labels import find_by_label, list_labels
+from tequio.tables.totals.near import doubt_near
 
 _SHORT, _LONGEST = 1_000, 1_000_000  # rows that are read unasked, and at all
 _ALIKE = 50_000  # rows of a table in which those are told that are shaped as its totals
@@ -42,7 +43,10 @@ _ROUNDS = 3  # a total above may head subtotals below
 def find_totals(
     connection: duckdb.DuckDBPyConnection, columns: Sequence[str], last: int, known: Collection[int] = ()
 ) -> tuple[list[int], list[int]]:
-    """Return the rowids of the totals of the table `data`, and of the rows that may be; none is above `last`."""
+    """Return the rowids of the totals of the table `data`, and of the rows that may be; none is above `last`.
+
+    Where some remain but no row stands out, the second list has only the total that the other rows exceed.
+    """
     table = read_figures(connection, columns, last)
     if not table.amounts:
         return sorted(known), []
@@ -56,9 +60,11 @@ def find_totals(
     sure, doubted = unproved.judge_called(table, called, found)
     found |= sure
     doubted |= alike | unproved.doubt_blanks(table, found)
-    if summed and last <= _ALIKE:
+    if (summed or known) and last <= _ALIKE:
         doubted |= unproved.doubt_alike(_read_lines(table, "true"), found)
-    return sorted(found), sorted(doubted - found)
+    if last <= _SHORT:
+        doubted |= doubt_near(_read_lines(replace(table, labels=()), select_rest(found)))
+    return sorted(found), sorted(doubted - found or unproved.find_exceeded(table, called, found))
 
 
 def _find_by_sums(table: Figures, known: set[int]) -> set[int]:

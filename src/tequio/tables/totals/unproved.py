@@ -15,8 +15,9 @@ from tequio.tables.totals.labels import divides, is_of_places
 _MOST = 2_000  # different cells of a column that are looked at
 _LONGEST = 100  # characters of a total's name
 _WEIGHED = 50_000  # rows of a table whose called rows are compared with their neighbours
-_NAMES = 8  # columns of names, beyond which a table is a register and its gaps mean nothing
+_NAMES = 8  # columns of names, beyond which a table is a register, where only a row that lacks most of them stands out
 _LONG, _PROSE = 20_000, 45  # in a table of more rows, only “total” is looked for, and not in cells so long
+_EXCESS = 1.05  # times a total, beyond what rounding and slips explain
 _SIGNS = ("otal", "OTAL", "uma", "UMA", "=")
 _OF_COUNTRY = ("acional", "ACIONAL", "exican", "EXICAN")
 _NUMERAL = r"(?:(?:[ivx]+|[a-z]|[a-z]?[0-9][0-9.]*)[.)-]+ ?|[0-9]+ )?\W*"
@@ -134,17 +135,41 @@ def doubt_blanks(table: Figures, found: Collection[int]) -> set[int]:
     fullest = max((len(one.seen) for one in table.labels), default=0)
     columns = [one for one in table.labels if fullest <= 2 * len(one.seen) and one.has_gaps]
     columns = [one for one in columns if not _OPTIONAL.search(one.called)]
-    if not columns or len(table.labels) > _NAMES:
+    blanks = [f"{one.cell} IS NULL" for one in columns]
+    if len(table.labels) > _NAMES:
+        most = len(table.labels) * 2 // 3
+        columns = columns[:1] if len(columns) > most and not amount.is_rate else []
+        blanks = [f"{' + '.join(f'({one})::INT' for one in blanks)} > {most}"]
+    if not columns:
         return set()
     rows = f"(SELECT rowid AS id, *, {amount.value} AS __amount FROM data WHERE {rest}) WHERE __amount > 0"
-    asked = ", ".join(f"count_if({one.cell} IS NULL), sum(__amount) FILTER ({one.cell} IS NULL)" for one in columns)
-    ((count, whole, *blanks),) = table.ask(f"SELECT count(*), sum(__amount), {asked} FROM {rows}")
+    asked = ", ".join(f"count_if({one}), sum(__amount) FILTER ({one})" for one in blanks)
+    ((count, whole, *counted),) = table.ask(f"SELECT count(*), sum(__amount), {asked} FROM {rows}")
     wheres = [
-        f"{one.cell} IS NULL"
-        for one, few, held in zip(columns, blanks[::2], blanks[1::2], strict=True)
+        blank
+        for one, blank, few, held in zip(columns, blanks, counted[::2], counted[1::2], strict=True)
         if few and few * 3 <= count > 4 and (is_of_places(one) if amount.is_rate else held >= 0.45 * whole)
     ]
     return {one for (one,) in table.ask(f"SELECT id FROM {rows} AND ({' OR '.join(wheres)})")} if wheres else set()
+
+
+def find_exceeded(table: Figures, called: Called, found: Collection[int]) -> set[int]:
+    """Return the one grand total, if the rows that count as data add up to clearly more: totals remain among them."""
+    named = ((rowid, text) for cells in called.values() for rowid, text in cells.items() if rowid in found)
+    grand = {rowid for rowid, text in named if "sub" not in text.lower()}
+    values = [one.value for one in table.amounts if not one.is_rate]
+    if len(grand) != 1 or not values:
+        return set()
+    (wholes,) = table.ask(f"SELECT {', '.join(values)} FROM data WHERE rowid = {min(grand)}")
+    (rest,) = table.ask(
+        f"SELECT {', '.join(f'max({one}), sum({one})' for one in values)} FROM data WHERE {select_rest(found)}"
+    )
+    exceeds = [
+        most <= whole < added / _EXCESS
+        for whole, most, added in zip(wholes, rest[::2], rest[1::2], strict=True)
+        if whole and added
+    ]
+    return grand if sum(exceeds) * 2 > len(exceeds) else set()
 
 
 def doubt_alike(lines: Sequence[Line], found: Collection[int]) -> set[int]:

@@ -48,6 +48,10 @@ TABLES = {
     "¶,,Ejercido,11357¶,P2,,¶,,Aprobado,23456¶,,Ejercido,22121",
     "an account's total that is wrong": "c,n¶a,1500¶b,1124¶c,731¶>TOTAL RAMO 33,9000¶d,146",
     "rates of a state": "entidad,municipio,tasa¶>Colima,,4¶Colima,a,2¶Colima,b,7¶>Sonora,,5¶Sonora,c,3¶Sonora,d,9",
+    "a sum by chance before the true one": "r,n,altura¶A,90,15¶B,90,30¶C,100,20¶D,180,20¶E,90,10¶F,40,60¶G,100,40"
+    "¶h,70,100¶I,100,20¶J,50,35¶>,910,",
+    "a total's own parts": "c,n¶>Total,30700¶>  Estatal,14461¶>  Privada,16239¶> Gas,6403¶  Estatal,3632¶  Privada,2771"
+    "¶> Diesel,19544¶  Estatal,9300¶  Privada,10244¶> Nafta,4753¶  Estatal,1529¶  Privada,3224",
     "rows without numbers": "m,a¶Subtotal,4¶Romita,¶Silao,",
     "a firm": "empresa,monto¶Cable,10¶Fibra,20¶Total Play,30¶Radio,5",
     "postal codes": "cp,casos¶01000,5¶01010,9¶01020,3¶01030,8",
@@ -93,6 +97,9 @@ def test_totals_are_found_and_nothing_else(base: duckdb.DuckDBPyConnection, case
         "c,n¶a,50¶b,31¶>Costo total,170¶c,12",
         "zona,obra,n¶>N,,990¶N,a,270¶N,b,455¶>S,,1300¶S,c,402¶S,d,542",
         "c,n¶Cable,10¶Fibra,20¶Total Play,95¶Incapacidad total,170¶Radio,5",
+        "c,m,n¶>Obra,,990¶21,a,270¶22,b,455¶23,c,100¶>Agua,,1300¶51,d,402¶52,e,542¶57,f,200",
+        "c,a,b,d,e¶>x,9990,5010,7020,8015¶y,1013,4507,6011,502¶z,9001,497,1003,7498¶u,7001,90,812,77¶v,31,954,17,9",
+        "a,b,c,d,e,f,g,h,i,n¶" + "x,x,x,x,x,x,x,x,x,31¶" * 5 + ">,,,,,,,,,190",
         TABLES["a total loss"],
         TABLES["a scope"],
         TABLES["a municipality called Suma"],
@@ -106,6 +113,12 @@ def test_a_doubt_is_a_warning_with_its_rows() -> None:
     (found,) = read(b"c,n\na,50\nTotal de becas,20\nb,70\nc,12\n").said("may-be-totals")
 
     assert [one.row for one in found.examples] == [3]
+
+
+def test_rows_that_exceed_their_grand_total_are_warned_of() -> None:
+    (found,) = read(b"c,n\nTotal general,900\nNorte,410\nSur,470\nGas,350\nLuz,220\nAgua,310\n").said("may-be-totals")
+
+    assert ([one.row for one in found.examples], "more than this total" in found.say()) == ([2], True)
 
 
 @pytest.mark.slow
