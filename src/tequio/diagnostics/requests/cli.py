@@ -87,7 +87,7 @@ def _tell_question(question: Matching) -> list[str]:
         lines.append(
             _("Whose requests are these? Name the institution, or its column with --column institution=HEADING.")
         )
-    return [*lines, _("Check this command, fill in what stands between < and >, and run it:")]
+    return [*lines, _("Check this command, write the name in place of any HEADING or INSTITUTION, and run it:")]
 
 
 def _write_command(path: Path, slug: str, question: Matching, said: Mapping[str, str]) -> str:
@@ -95,8 +95,8 @@ def _write_command(path: Path, slug: str, question: Matching, said: Mapping[str,
     for name, option in _OPTIONS.items():
         is_lacking = name in question.missing and name != "addressee"
         if is_lacking or name in said:
-            heading = question.columns.get(name, _("<heading>") if is_lacking else "")
+            heading = question.columns.get(name, _("HEADING") if is_lacking else "")
             words += ["--column", f"{option}={heading}"]
     if question.institution or "addressee" in question.missing:
-        words += ["--institution", question.institution or _("<institution>")]
+        words += ["--institution", question.institution or _("INSTITUTION")]
     return shlex.join(words)

@@ -129,7 +129,7 @@ def test_is_refused_on_the_command_line_with_the_command_that_takes_it(world: Si
     assert (told["stage"], told["missing"]) == ("failed", ["folio", "date", "institution", "description"])
     assert "Folio, Fecha de recepción, Institución, Descripción" in lines[1]
     assert "Llegó · Lo que piden" in lines[2]
-    assert (words[2], words[-2:]) == (str(path), ["--institution", "<institución>"])
+    assert (words[2], words[-2:]) == (str(path), ["--institution", "INSTITUCIÓN"])
     assert import_export(path, "nl", int, "secretaria de cultura", words[6:-2:2])[0]["new"] == 2
     assert list_kept(world) == [(10, CULTURE, "|beca|"), (11, CULTURE, "|beca|")]
 
