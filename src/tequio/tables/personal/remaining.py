@@ -13,7 +13,7 @@ import duckdb
 from tequio.tables import engine
 from tequio.tables.personal import combination
 from tequio.tables.personal.rows import Number, source_with_places
-from tequio.tables.personal.scan import MOST_ROWS
+from tequio.tables.personal.sifting import MOST_ROWS
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE, Confidence, Suspicion
 from tequio.tables.personal.traits import Trait
 
