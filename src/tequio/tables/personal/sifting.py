@@ -86,7 +86,7 @@ class Candidates(NamedTuple):
 def select_rows(column: Sought, source: str, place: str, few: Few | None = None) -> str:
     """Return the SQL of a column's cells that are worth a look: text, how many times, first place."""
     where = _worth_sql(column)
-    if few:
+    if few and not column.is_named:
         where = f"{column.text} IN (SELECT {column.text} FROM {few.source} WHERE {where})"
     return f"SELECT {column.text}, count(*), min({place}) FROM {source} WHERE {where} GROUP BY 1"
 
