@@ -156,16 +156,37 @@ class Held:
             findings.append(_finding("second-table", _SECOND, rows, count, row=body.second).as_loss())
         return findings
 
-    def find_totals(self, choice: Totals, known: Collection[int]) -> tuple[list[int], list[Finding]]:
-        """Return the rowids of the totals among the rows that are left, with the `known`, and what is said of them."""
+    def find_totals(
+        self, choice: Totals, known: Collection[int], said: Sequence[Finding] | None = ()
+    ) -> tuple[list[int], list[Finding]]:
+        """Return the rowids of the totals among the rows that are left, with the `known`, and what is said of them.
+
+        What was `said` names the totals that were set aside; with None, the rows are compared with no grand total.
+        """
         from tequio.tables.totals.finder import find_totals
 
         ids, doubted = find_totals(self.connection, self.columns, self.last, known)
         told = [tell_totals(choice, len(ids), self._show_first(ids))] if ids else []
-        if doubted and choice is not Totals.DATA:
-            first = self._show_first(doubted)
-            told.append(tell_exceeded(first) if doubted[0] in ids else tell_doubted(len(doubted), first))
-        return ids, told
+        if choice is Totals.DATA:
+            return ids, told
+        exceeded = [one for one in doubted[:1] if one in ids]
+        if doubted and not exceeded:
+            told.append(tell_doubted(len(doubted), self._show_first(doubted)))
+        return ids, told if said is None else told + self._compare_grand(ids, exceeded, said)
+
+    def _compare_grand(self, ids: Sequence[int], exceeded: Sequence[int], said: Sequence[Finding]) -> list[Finding]:
+        from tequio.tables.totals import grand
+
+        codes = {at.row: one.code for one in said if one.code in ("totals-row", "subtotal-rows") for at in one.examples}
+        if not ids and not codes:
+            return []
+        called = grand.list_called(self.connection, self.columns, self.last, ids)
+        rows = self._rows_where(f"rowid IN (SELECT {list_numbers(called)})")
+        rows += self.connection.execute(f"FROM aside WHERE number IN (SELECT {list_numbers(codes)})").fetchall()
+        totals = {number: [*cells, *[None] * len(self.columns)] for number, cells in rows}
+        closing = [*(one for one in totals if codes.get(one) == "totals-row"), *map(self.number, exceeded)]
+        gap = grand.find_gap(self.connection, self.columns, self.last, ids, totals, closing)
+        return [tell_exceeded([Example(gap.row, row_text(totals[gap.row]))], *gap[1:])] if gap else []
 
     def _show_first(self, ids: Sequence[int]) -> list[Example]:
         rows = self._rows_where(f"rowid IN (SELECT {list_numbers(ids[:MOST_EXAMPLES])})")

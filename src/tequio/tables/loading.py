@@ -147,7 +147,7 @@ def load_table(
         ]
         if made.rows > 2 and not keeps_inner:
             made.pending = partial(_take_totals, made, held, totals, len(made.findings))
-        made.findings += (one for one in source.findings if one.code not in twice)
+        made.findings += (one for one in source.findings if one.code not in twice or "stated" in one.values)
         made.findings += name_columns(source.header[: len(made.columns)])[1]
         if totals is Totals.ASIDE or not defers_totals:
             made.find_totals()
@@ -187,7 +187,8 @@ def _take_out(read: _Read, held: Held, header: Sequence[str], margins: Margins, 
 
 
 def _take_totals(made: Loaded, held: Held, choice: Totals, place: int) -> None:
-    ids, made.findings[place:place] = held.find_totals(choice, made.totals)
+    is_stacked = any(one.code == "sheets-joined" for one in made.findings)  # each was compared with its own total
+    ids, made.findings[place:place] = held.find_totals(choice, made.totals, None if is_stacked else made.findings)
     if ids and choice is Totals.ASIDE:
         made.rows -= held.move_aside(f"rowid IN (SELECT {engine.list_numbers(ids)})")
     made.totals = () if choice else ids

@@ -48,13 +48,20 @@ def tell_doubted(count: int, first: Sequence[Example]) -> Finding:
     return Finding(DOUBTED, Severity.WARNING, says, count=count, examples=tuple(first))
 
 
-def tell_exceeded(first: Sequence[Example]) -> Finding:
-    """Say that the rows which count as data hold more than their grand total."""
-    says = _(
-        "The rows that count as data add up to more than this total, so more totals may remain among them. Look for "
-        "rows that count the same thing again, and delete them in the file."
+def tell_exceeded(first: Sequence[Example], name: str, stated: int, added: int) -> Finding:
+    """Say that the rows which count as data hold more than their grand total, or less; both are thousandths."""
+    more = _(
+        "In “%(name)s”, the rows that count as data add up to %(added)s, more than this total of %(stated)s. More "
+        "totals may remain among them: look for rows that count the same thing again, and delete them in the file."
     )
-    return Finding(DOUBTED, Severity.WARNING, says, examples=tuple(first))
+    less = _(
+        "In “%(name)s”, the rows that count as data add up to %(added)s, less than this total of %(stated)s. See "
+        "whether rows or figures are missing, or the total is wrong."
+    )
+    figures = {"stated": stated, "added": added}
+    values = {key: f"{one / 1_000:,.2f}".removesuffix(".00") for key, one in figures.items()} | {"name": name}
+    code, says = (DOUBTED, more) if abs(added) > abs(stated) else ("total-not-reached", less)
+    return Finding(code, Severity.WARNING, says, values, examples=tuple(first))
 
 
 def tell_totals(choice: Totals, count: int, first: Sequence[Example]) -> Finding:

@@ -20,6 +20,7 @@ LONGEST = 80  # characters of a cell that are looked at
 _SEEN, _PLACES = 40, 5  # rows that are looked at in each of so many places
 _TRIED = 24  # different cells of a column that tell what it holds
 _WIDEST, _AMOUNTS, _LABELS = 40, 4, 12  # columns that are looked at, added up, and taken for names
+_STEP = 0.9  # of its cells are filled, at most, in a column with the keys of one level
 _KEY = re.compile(
     r"(?:clave|cve|id\b|folio|cod|c ?p\b|ano\b|anio|year|mes\b|trimestre|semana\b|edad\b|capitulo|concepto|partida).*"
     r"|no|num|numero|cuenta|nivel|ramo|ent|entidad|estado|edo|mun|municipio|mpio|loc|localidad|ageb|mza|manzana|sexo"
@@ -46,6 +47,7 @@ class Amount:
 
     value: str
     is_rate: bool
+    name: str = ""
 
 
 @dataclass(frozen=True)
@@ -67,14 +69,17 @@ def select_rest(found: Collection[int]) -> str:
     return f"rowid NOT IN (SELECT {list_numbers(found)})" if found else "true"
 
 
-def read_figures(connection: duckdb.DuckDBPyConnection, columns: Sequence[str], last: int) -> Figures:
+def read_figures(
+    connection: duckdb.DuckDBPyConnection, columns: Sequence[str], last: int, most: int = _AMOUNTS
+) -> Figures:
     """Tell amounts from names by some rows, from the first to the last."""
     columns = columns[:_WIDEST]
     cells = ", ".join(f"left({quote_name(one)}, {LONGEST})" for one in columns)
     starts = [(last - _SEEN) * place // (_PLACES - 1) for place in range(_PLACES)] if last > _SEEN * _PLACES else []
     wheres = [f"rowid BETWEEN {one} AND {one + _SEEN}" for one in starts] or ["true"]
     rows = connection.execute(" UNION ALL ".join(f"SELECT {cells} FROM data WHERE {one}" for one in wheres)).fetchall()
-    labels, amounts = list[Label](), list[tuple[bool, bool, str]]()
+    labels, amounts = list[Label](), list[tuple[bool, Amount]]()
+    steps = _find_steps(columns, rows)
     for name, column in zip(columns, zip(*rows, strict=True), strict=False):
         seen, called = [text for one in column if (text := text_of(one))], words(name)
         different = list(dict.fromkeys(seen))
@@ -84,13 +89,26 @@ def read_figures(connection: duckdb.DuckDBPyConnection, columns: Sequence[str], 
         is_first = names > 1 and not labels and not amounts and all(map(str.isdecimal, numbers))  # keys among names
         if not numbers or len(numbers) < 2 * names or is_first:
             labels += [Label(quote_name(name), called, seen, None in column)] if seen else []
-        elif _is_key(called, seen, numbers):
+        elif name in steps or _is_key(called, seen, numbers):
             labels.append(Label(quote_name(name), called, seen, None in column))
         elif not _NO_AMOUNT.match(called):
             is_rate = "%" in name + numbers[0] or bool(_RATE.search(called))
-            amounts.append((is_rate, len(numbers) < min(8, len(rows) // 2), _read_amount(quote_name(name), numbers)))
-    amounts.sort(key=lambda one: one[:2])
-    return Figures(connection, last, labels[:_LABELS], [Amount(one[2], one[0]) for one in amounts[:_AMOUNTS]])
+            amount = Amount(_read_amount(quote_name(name), numbers), is_rate, name)
+            amounts.append((len(numbers) < min(8, len(rows) // 2), amount))
+    amounts.sort(key=lambda one: (one[1].is_rate, one[0]))
+    return Figures(connection, last, labels[:_LABELS], [one for _is_poor, one in amounts[:most]])
+
+
+def _find_steps(columns: Sequence[str], rows: Sequence[Sequence[str | None]]) -> list[str]:
+    """Return the columns of keys that stand in steps, one for each level: digits and gaps, before the rows' names."""
+    steps = []
+    for name, column in zip(columns[:-1], zip(*rows, strict=True), strict=False):
+        seen = [text for one in column if (text := text_of(one))]
+        if sum(kind_of(one) == "text" for one in seen[:_TRIED]) * 2 > len(seen[:_TRIED]):
+            return steps
+        if len(seen) < _STEP * len(rows) and all(map(str.isdecimal, seen)):
+            steps.append(name)
+    return []
 
 
 def is_serial(seen: Sequence[str]) -> bool:

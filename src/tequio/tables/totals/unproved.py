@@ -25,6 +25,7 @@ _FORMULA = re.compile(r"\s*(\w{1,4})[.)].*\(\s*\1\s*=\s*\w{1,4}(?:\s*\+\s*\w{1,4
 _PLAIN = re.compile(rf"{_NUMERAL}(?:{words.SURE}|{words.PLAIN}|sub[ -]?total.*)")
 _BEGINS = re.compile(rf"{_NUMERAL}(?:(?:gran )?total(?:es)?|sumas?)\b[^/*]*")
 _ENDS = re.compile(r"(?:\S+ ){1,4}\(?(?:sub)?total(?:es)?\)?")
+_GRAND = re.compile(rf"{words.COUNTRY}|nacional|estatal|(?:total(?:es)?|sumas?) (?:gral|general|global|anual|final)\w*")
 _OF_ACCOUNTS = re.compile(r"\b(?:egreso|ingreso|gasto|ramo|fondo|capitulo|activo|pasivo|presupuesto|autorizado)s?\b")
 _OTHER = re.compile(
     r"total ?(?:play|energies|gas)\b|\bs\.? ?(?:a\b|de r)|suma (?:asegurada|de hidalgo)"
@@ -110,6 +111,11 @@ def _leaves_no_doubt(label: str) -> bool:
     return label != words.PLACE and bool(
         _PLAIN.fullmatch(label) or (_BEGINS.fullmatch(label) and _OF_ACCOUNTS.search(label))
     )
+
+
+def names_whole(label: str) -> bool:
+    """Tell whether a total's name, in plain words, is that of a whole table."""
+    return not label.startswith("sub") and (_leaves_no_doubt(label) or bool(_GRAND.fullmatch(label)))
 
 
 def _list_large(rows: Mapping[int, Sequence[int]], stops: Collection[int]) -> Iterator[int]:
