@@ -34,6 +34,7 @@ class Block:
     first: int
     bits: float
     is_exact: bool  # in some column, but for rounding
+    is_equal: bool = False  # in some column, to the last digit
 
 
 def find_blocks(lines: Sequence[Line]) -> tuple[float, set[int]]:
@@ -53,16 +54,35 @@ def find_blocks(lines: Sequence[Line]) -> tuple[float, set[int]]:
         is_shaped and {lines[one.total][1] for one in blocks} - shapes
     ):
         blocks = _believe_blocks(lines, Stack(lines, taken, _ENOUGH if is_shaped else _BARE).read()) or blocks
+    blocks = _drop_near(lines, blocks)
     return sum(one.bits for one in blocks), {lines[one.total][0] for one in blocks}
+
+
+def _drop_near(lines: Sequence[Line], blocks: list[Block]) -> list[Block]:
+    """Read again without the lines that are shaped as their rows and only near their sum, if the others are exact."""
+    shapes = _choose_shapes(lines, blocks, _MOSTLY)
+    plain = (one for one in blocks if lines[one.total][1] == lines[one.total - 1][1] not in shapes)
+    near = {one.total for one in plain if not one.is_equal and CALLED not in lines[one.total][1]}
+    if not near:
+        return blocks
+    others = Stack(lines, {one.total for one in blocks} - near, _ENOUGH, barred=near).read()
+    gain = sum(one.is_equal for one in others) - sum(one.is_equal for one in blocks)
+    kept = [one for one in blocks if one.total not in near]
+    return kept if gain > 0 or (gain == 0 and shapes) else blocks
 
 
 class Stack:
     """The rows and totals that no total has added up yet. The lines that are `taken` for totals need no right sum."""
 
     def __init__(
-        self, lines: Sequence[Line], taken: Collection[int] = (), least: int = _CLOSE, shaped: int = 1
+        self,
+        lines: Sequence[Line],
+        taken: Collection[int] = (),
+        least: int = _CLOSE,
+        shaped: int = 1,
+        barred: Collection[int] = (),
     ) -> None:
-        self.lines, self.taken = lines, taken
+        self.lines, self.taken, self.barred = lines, taken, barred  # the last are no totals, whatever their sums
         self.least, self.shaped = least, shaped  # bits of a sum, and of one whose shape is not that of its rows
         self.places: list[int] = []
         self.firsts: list[int] = []  # where the rows of each begin; a row's is its own place
@@ -75,12 +95,14 @@ class Stack:
         """Return every line that is the sum of those before it."""
         blocks = []
         for at, (_id, shape, values) in enumerate(self.lines):
-            first, (bits, start) = at, self._find_start(shape, values)
+            first, (bits, start) = at, (0, None) if at in self.barred else self._find_start(shape, values)
             if start is None and at in self.taken:
                 start = self._force_start(shape, values)
             if start is not None:
                 first = self.firsts[start] if start < len(self.places) else at
-                blocks.append(Block(at, first, bits, bool(bits and self._weigh_sum(start, values, is_loose=False))))
+                is_exact = bool(bits and self._weigh_sum(start, values, is_loose=False))
+                added = zip(values, self.sums[start], self.sums[-1], strict=True)
+                blocks.append(Block(at, first, bits, is_exact, any(0 != one == high - low for one, low, high in added)))
                 self.lead.subtract(self.lines[one][1] for one in self.places[max(start, self.open) :])
                 self.lead[shape] += 1
                 del self.places[start:], self.firsts[start:], self.sums[start + 1 :]

@@ -111,6 +111,17 @@ def test_rows_that_may_be_totals_are_doubted_and_no_others(base: duckdb.DuckDBPy
     assert compare(base, text, of_doubts=True) == ([], [])
 
 
+def test_a_row_that_is_only_near_a_sum_is_data(base: duckdb.DuckDBPyConnection) -> None:
+    lines = []
+    for at, state in enumerate(("Colima", "Sonora", "Tabasco", "Nayarit")):
+        parts = [(31_013 + 7_919 * ((at + age * 3) % 7), 30_211 + 6_007 * ((at + age * 5) % 9)) for age in range(6)]
+        parts += [(5203, 6892), (1726, 2786), (529, 879), (70, 144), (2874, 3085) if at == 1 else (300 + at, 410)]
+        rows = enumerate([tuple(map(sum, zip(*parts, strict=True))), *parts])
+        lines += (f"{'' if age else '>'}{state},{age},{men + women},{men},{women}" for age, (men, women) in rows)
+
+    assert compare(base, "¶".join(["Entidad,Grupo de edad,Total,Hombres,Mujeres", *lines])) == ([], [])
+
+
 def test_a_doubt_is_a_warning_with_its_rows() -> None:
     (found,) = read(b"c,n\na,50\nTotal de becas,20\nb,70\nc,12\n").said("may-be-totals")
 
