@@ -8,6 +8,7 @@ from __future__ import annotations
 
 import marshal
 import math
+import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path
@@ -15,7 +16,8 @@ from pathlib import Path
 from tequio.kit.text import fold
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables import engine
-from tequio.tables.finding import Finding, note, warning
+from tequio.tables.finding import Example, Finding, note, warning
+from tequio.tables.kinds.words import MONTHS
 from tequio.tables.loading import Loaded, load_table
 from tequio.tables.reading.grid import Tab
 from tequio.tables.reading.origins import Origins, merge_findings, name_sheet
@@ -25,6 +27,10 @@ from tequio.tables.reading.tabbing import list_names
 from tequio.tables.reading.workbook import Book
 
 _COLUMNS = ("Hoja", "Hoja del archivo")  # the second, where the table has the first
+_PERIOD = re.compile(
+    rf"(?<![a-z])(?:{'|'.join(MONTHS)})(?![a-z])|(?:19|20)\d\d|.*(?:quincena|qna|trim|mestre|semana).*"
+)
+_COMPARED = 200_000  # rows that are remembered, to tell those that come again
 
 
 @dataclass
@@ -61,6 +67,7 @@ def stack_sheets(book: Book, tabs: Sequence[Tab], scratch: Path) -> Sheet:
         note("sheets-joined", says, count=len(tabs), names=list_names(tabs), added=header[0]),
         *book.survey.findings(tabs[0], joined=tabs),
         *_find_summaries(parts),
+        *_find_copies(parts),
         *merge_findings([one for part in parts for one in part.findings]),
     ]
     origins = Origins()
@@ -103,6 +110,28 @@ def _read_parts(parts: Sequence[_Part], width: int, origins: Origins) -> Iterato
         part.file.unlink()
     for part in parts:
         origins.add_aside(part.tab.name, part.aside)
+
+
+def _find_copies(parts: Sequence[_Part]) -> list[Finding]:
+    """Warn of the sheets that repeat many rows of earlier ones. Those of another period may, as a payroll does."""
+    known, copies, count = set[int](), list[Example](), 0
+    for part in parts:
+        period, own = tuple(_PERIOD.findall(fold(part.tab.name))), dict[int, int]()
+        with part.file.open("rb") as kept:
+            for _row in range(rows := min(part.rows, _COMPARED)):
+                number, _is_total, cells = marshal.load(kept)  # noqa: S302 (we wrote it)
+                filled = frozenset(one for one in zip(part.places, cells, strict=True) if one[1])
+                own.setdefault(hash((period, filled)), number)
+        again = [number for key, number in own.items() if key in known]
+        if len(again) > max(1, rows / 10) and len(own) > 0.8 * rows:  # else rows are alike within one sheet too
+            count += len(again)
+            copies += (Example(number, sheet=part.tab.name) for number in again[:3])
+        known.update(own if len(known) < _COMPARED else ())
+    says = _(
+        "%(n)s rows say the same as rows of an earlier sheet. If the sheets are copies of one list, read only one: "
+        "whoever adds up a column counts those rows more than once."
+    )
+    return [warning("sheets-repeat-rows", says, count=count, at=copies)] if count else []
 
 
 def _find_summaries(parts: Sequence[_Part]) -> list[Finding]:

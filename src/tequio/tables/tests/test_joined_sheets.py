@@ -59,3 +59,10 @@ def test_a_summary_or_another_table_is_left_out_and_told(tmp_path: Path, first: 
 @pytest.mark.soak
 def test_a_sheet_that_adds_up_the_others_under_any_name_is_warned_of(tmp_path: Path) -> None:
     assert set(join(tmp_path, {"Enero": JANUARY, "Febrero": FEBRUARY, "Bimestre": BOTH})[1]) == {"sheet-of-totals"}
+
+
+@pytest.mark.parametrize(
+    ("names", "told"), [("Lista Copia", {"sheets-repeat-rows": ["Copia!2", "Copia!3"]}), ("Enero Febrero", {})]
+)
+def test_rows_that_come_again_are_warned_of_unless_in_another_period(tmp_path: Path, names: str, told: object) -> None:
+    assert join(tmp_path, dict.fromkeys(names.split(), JANUARY))[1] == told
