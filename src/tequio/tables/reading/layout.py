@@ -187,7 +187,7 @@ def _first_wide(rows: Sequence[Cells]) -> int | None:
     # Where rows are sparse, only the header tells the width: it names columns that the rows below fill by turns.
     widest = counts.index(max(counts))
     used = {column for row in rows[widest + 1 :] for column in where_filled(row)}
-    if could_name(rows[widest]) and widest < _DEEPEST * 2 and max(counts[:widest], default=0) < width:
+    if could_name(rows[widest]) and widest < _DEEPEST * 2 and max(counts[:widest], default=0) < max(2, width):
         width = max(width, len(used & set(where_filled(rows[widest]))))
     # A form with nothing to report has more titles than rows: its header is known by its names.
     if width == 1 and widest < _TALLEST * 2 and _is_usual_header(rows[widest]):

@@ -223,6 +223,10 @@ class _Reading:
             if row in place
             for span in some
         ]
+        for span in spans:  # a merged title may keep its text in every cell that it covers
+            row = rows[span.top]
+            if span.left < len(row) and set(filter(None, row)) == {row[span.left]}:
+                row[span.left + 1 : span.right + 1] = [None] * len(row[span.left + 1 : span.right + 1])
         found = layout.find_header(rows, spans)
         names = layout.names(rows, found, spans)
         self.first = numbers[found.header_rows[-1]] + 1 if found.header_rows else numbers[found.first_data]

@@ -125,3 +125,16 @@ def test_what_is_shown_as_money_is_a_quantity_under_any_heading(tmp_path: Path, 
     sheet = workbook.read(workbook_of(tmp_path / "x.xlsx", rows, dress))
 
     assert [row[1] for _number, row in whole(sheet)] == [str(amount), None, "300"]
+
+
+@pytest.mark.parametrize("covered", ["Catálogo", None])
+def test_titles_stay_titles_with_their_text_in_every_cell_and_above_sparse_rows(
+    tmp_path: Path, covered: str | None
+) -> None:
+    header = ["Código", "Título", "Incluye", "Índice"]
+    rows: list[Sequence[object]] = [*[["Catálogo", covered, covered]] * 2, [], header, [11, "Cultivo", "Riego"]]
+    rows += [[None, None, None, "maíz"]] * 5
+
+    sheet = workbook.read(write_book(tmp_path / "x", "xls", rows, [(0, 0, 0, 2), (1, 0, 1, 2)]))
+
+    assert (sheet.header, len(list(sheet.rows))) == (header, 6)
