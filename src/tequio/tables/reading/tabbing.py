@@ -81,6 +81,8 @@ class Survey:
             [first, *(tab for tab in visible if tab.number > first.number and self._goes_on(first, tab))]
             for first in sorted(firsts.values(), key=lambda tab: tab.number)
         ]
+        # Lists of one column share no more than a title: they do not push aside the table that is read first.
+        found[1:] = (some for some in found[1:] if len(self._headers[some[0]]) != 1)
         parts = max(found, key=len, default=[])
         plain = [tab for tab in parts if not _SUMMARY.fullmatch(_fold(tab.name))]
         return plain if len(plain) > 1 and self.share_header(parts[0], plain[0]) else parts

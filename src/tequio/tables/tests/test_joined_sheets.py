@@ -66,3 +66,10 @@ def test_a_sheet_that_adds_up_the_others_under_any_name_is_warned_of(tmp_path: P
 )
 def test_rows_that_come_again_are_warned_of_unless_in_another_period(tmp_path: Path, names: str, told: object) -> None:
     assert join(tmp_path, dict.fromkeys(names.split(), JANUARY))[1] == told
+
+
+def test_lists_under_one_title_do_not_replace_the_first_table(tmp_path: Path) -> None:
+    lists = {name: [["MUNICIPIO"], [f"Salud {name}"], ["Agua"], ["Obra"]] for name in "AB"}
+
+    with load_file(write_sheets(tmp_path / "x", {"Gasto": JANUARY, **lists}, "ods"), part=ALL_SHEETS) as table:
+        assert table.columns == HEADER
