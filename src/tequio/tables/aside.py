@@ -15,7 +15,7 @@ from tequio.kit.tongue import Says, ngettext
 from tequio.tables.engine import list_numbers, quote_name, quote_text
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, error, note, warning
 from tequio.tables.reading import ending
-from tequio.tables.reading.body import END, Body
+from tequio.tables.reading.body import END, RULE, Body
 from tequio.tables.reading.likeness import row_text
 from tequio.tables.reading.sheet import Row
 from tequio.tables.totals.choice import Totals, tell_doubted, tell_exceeded, tell_totals
@@ -31,6 +31,10 @@ _SAYS: Mapping[str, Says] = {
     "comment-rows": ngettext(
         "1 row is a comment: it begins with “#”. It was taken out of the data.",
         "%(n)s rows are comments: they begin with “#”. They were taken out of the data.",
+    ),
+    "rule-rows": ngettext(
+        "1 row is a line of dashes or other signs. It was taken out of the data.",
+        "%(n)s rows are lines of dashes or other signs. They were taken out of the data.",
     ),
     "units-row": ngettext(
         "1 row below the header tells units, formats or other names. It was taken out of the data: say them in the "
@@ -104,6 +108,9 @@ class Held:
         if not any(map(str.isdigit, one + two)):  # then neither a header nor a total begins with a digit
             starts = [f"CASE WHEN {one} >= '0' AND {one} < ':' THEN false ELSE {starts[0]} END"]
         starts += (f"starts_with({two}, {quote_text(word)})" for word in second)
+        if others:
+            rule = f"regexp_full_match(trim(coalesce({', '.join(others)})), '{RULE}')"
+            starts.append(f"CASE WHEN {one} IS NULL AND {two} IS NULL THEN {rule} END")
         most = min(_MOST_SUSPECTS, _MOST_CELLS // len(self.columns))
         found = {
             rowid

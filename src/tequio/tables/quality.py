@@ -75,7 +75,7 @@ _HINDRANCES = (
 # What hinders as one of them does, and counts as that.
 _HINDERS_AS = {
     **dict.fromkeys(("subtotal-rows", "total-among-rows", "mean-row"), "totals-row"),
-    **dict.fromkeys(("stray-row", "section-row", "comment-rows", "second-table"), "footer-row"),
+    **dict.fromkeys(("stray-row", "section-row", "comment-rows", "rule-rows", "second-table"), "footer-row"),
     **dict.fromkeys(("units-row", "header-repeated"), "header-of-several-rows"),
     "table-above": "header-below-title",
     **dict.fromkeys(("fixed-width-uncut", "unusual-separator"), "no-header"),

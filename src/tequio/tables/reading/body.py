@@ -29,6 +29,7 @@ from tequio.tables.reading.likeness import (
 from tequio.tables.reading.sheet import Row
 from tequio.tables.reading.subheader import is_numbering, is_units
 
+RULE = "[-=_]{3,}"  # a line drawn with characters
 END = 1 << 62  # after the last row
 _TITLES = 4  # lone rows above the header of a second table
 _MOST_GAPS = 100  # below which a second table is looked for; fewer in a table of more than ten columns
@@ -100,6 +101,7 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     top = body.without(top)
     body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
     body.take("comment-rows", _comments(body.without(suspects), top, len(header)))
+    body.take("rule-rows", (row for row in suspects if _is_rule(row[1])))
     top = body.without(top)
     below = [cells for _number, cells in top[1:]]
     if below and len(header) > 1 and (is_units(top[0][1], below) or is_numbering(top[0][1], below, header)):
@@ -149,7 +151,7 @@ def _pattern(parts: Sequence[set[str]]) -> str:
     """Return, for RE2, how a comment, a subtotal or the header begins; of a name, only ASCII is told apart."""
     names = sorted(re.sub(r"[^a-z0-9]+", "[^a-z0-9]+", one) for some in parts[:2] for one in some if len(one) < 200)
     names = [rf"{name}\s*$" for name in names]
-    return rf"(?i)^[\s\x{{feff}}]*(?:{'|'.join(['#', subtotals.FIRST, *names])})"
+    return rf"(?i)^[\s\x{{feff}}]*(?:{'|'.join(['#', RULE, subtotals.FIRST, *names])})"
 
 
 def _fold(cell: str | None) -> str:
@@ -164,6 +166,13 @@ def _is_header(row: Cells, parts: Sequence[set[str]]) -> bool:
     filled = where_filled(row)
     is_enough = len(filled) > 1 and len(filled) * 2 >= sum(map(bool, parts))
     return is_enough and all(column < len(parts) and _fold(row[column]) in parts[column] for column in filled)
+
+
+def _is_rule(row: Cells) -> bool:
+    """Say whether a row is only lines, or those and a total's word; beside any other name, dashes are missing values."""
+    texts = [text_of(row[column]) for column in where_filled(row)]
+    lines = texts[1:] if texts and re.match(subtotals.FIRST, texts[0], re.IGNORECASE) else texts
+    return bool(lines) and all(re.fullmatch(RULE, one) for one in lines)
 
 
 def _comments(suspects: Sequence[Row], top: Sequence[Row], width: int) -> list[Row]:

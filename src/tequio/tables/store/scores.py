@@ -18,7 +18,7 @@ from tequio.tables.store.screening import Screened
 # Warnings about how the file was written or laid out. The published table has none of it.
 _MENDED = frozenset({
     "spaces-at-ends", "mixed-encodings", "column-name-repeated", "stray-quote", "header-repeated", "comment-rows",
-    "units-row", "subtotal-rows", "mean-row", "totals-row", "footer-row", "stray-row", "section-row",
+    "units-row", "subtotal-rows", "mean-row", "totals-row", "footer-row", "stray-row", "section-row", "rule-rows",
 })  # fmt: skip
 # A note tells how the file was read. These also tell a reader something about the table.
 _LASTING = frozenset({
