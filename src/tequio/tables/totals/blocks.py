@@ -65,10 +65,10 @@ def _drop_near(lines: Sequence[Line], blocks: list[Block]) -> list[Block]:
     near = {one.total for one in plain if not one.is_equal and CALLED not in lines[one.total][1]}
     if not near:
         return blocks
-    others = Stack(lines, {one.total for one in blocks} - near, _ENOUGH, barred=near).read()
+    others = Stack(lines, {one.total for one in blocks} - near, barred=near).read()
     gain = sum(one.is_equal for one in others) - sum(one.is_equal for one in blocks)
-    kept = [one for one in blocks if one.total not in near]
-    return kept if gain > 0 or (gain == 0 and shapes) else blocks
+    near -= {one.total for one in others}
+    return [one for one in blocks if one.total not in near] if gain > 0 or (gain == 0 and shapes) else blocks
 
 
 class Stack:
@@ -82,7 +82,7 @@ class Stack:
         shaped: int = 1,
         barred: Collection[int] = (),
     ) -> None:
-        self.lines, self.taken, self.barred = lines, taken, barred  # the last are no totals, whatever their sums
+        self.lines, self.taken, self.barred = lines, taken, barred  # the last need a sum to the last digit
         self.least, self.shaped = least, shaped  # bits of a sum, and of one whose shape is not that of its rows
         self.places: list[int] = []
         self.firsts: list[int] = []  # where the rows of each begin; a row's is its own place
@@ -95,14 +95,15 @@ class Stack:
         """Return every line that is the sum of those before it."""
         blocks = []
         for at, (_id, shape, values) in enumerate(self.lines):
-            first, (bits, start) = at, (0, None) if at in self.barred else self._find_start(shape, values)
+            first, (bits, start) = at, self._find_start(shape, values)
+            if start is not None and at in self.barred and not self._is_equal(start, values):
+                start = None
             if start is None and at in self.taken:
                 start = self._force_start(shape, values)
             if start is not None:
                 first = self.firsts[start] if start < len(self.places) else at
                 is_exact = bool(bits and self._weigh_sum(start, values, is_loose=False))
-                added = zip(values, self.sums[start], self.sums[-1], strict=True)
-                blocks.append(Block(at, first, bits, is_exact, any(0 != one == high - low for one, low, high in added)))
+                blocks.append(Block(at, first, bits, is_exact, self._is_equal(start, values)))
                 self.lead.subtract(self.lines[one][1] for one in self.places[max(start, self.open) :])
                 self.lead[shape] += 1
                 del self.places[start:], self.firsts[start:], self.sums[start + 1 :]
@@ -112,6 +113,10 @@ class Stack:
             self.sums.append(tuple(map(add, self.sums[-1], values, strict=True)))
             self.latest[shape] = len(self.places)
         return blocks
+
+    def _is_equal(self, start: int, values: Sequence[int]) -> bool:
+        added = zip(values, self.sums[start], self.sums[-1], strict=True)
+        return any(0 != one == high - low for one, low, high in added)
 
     def _find_start(self, shape: str, values: Sequence[int]) -> tuple[float, int | None]:
         """Return the weight of the best sum that a line is, and where on the stack it begins."""
