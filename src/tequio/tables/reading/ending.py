@@ -27,6 +27,7 @@ from tequio.tables.reading.likeness import TYPED, is_filler, row_text, usual_kin
 from tequio.tables.reading.sheet import Row
 
 TAIL = 200  # rows at the end that tail wants to see
+_NOTES = 20  # more lone texts than these, far from the first column, are sparse data
 _LONG = 12  # letters of a text that neighbours seldom share
 
 TOTAL = re.compile(
@@ -80,7 +81,8 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
         number, cells = rows[index][0], _unmerge(rows[index][1])
         filled = where_filled(cells)
         if not filled:
-            if all(data.is_parted(one) for _number, one in loose):
+            is_column = len(loose) > _NOTES and all(where_filled(one)[0] > 1 for _number, one in loose)
+            if not is_column and all(data.is_parted(one) for _number, one in loose):
                 footers += dict(loose)
                 loose = []
         elif (is_total := _is_total(cells, filled)) or data.is_footer(cells, filled):

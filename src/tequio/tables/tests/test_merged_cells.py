@@ -135,6 +135,6 @@ def test_titles_stay_titles_with_their_text_in_every_cell_and_above_sparse_rows(
     rows: list[Sequence[object]] = [*[["Catálogo", covered, covered]] * 2, [], header, [11, "Cultivo", "Riego"]]
     rows += [[None, None, None, "maíz"]] * 5
 
-    sheet = workbook.read(write_book(tmp_path / "x", "xls", rows, [(0, 0, 0, 2), (1, 0, 1, 2)]))
+    sheet = workbook.read(write_book(tmp_path / "x", "xls", rows, [(0, 0, 0, 2), (1, 1, 0, 2)]))
 
     assert (sheet.header, len(list(sheet.rows))) == (header, 6)
