@@ -101,11 +101,11 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     top = body.without(top)
     body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
     body.take("comment-rows", _comments(body.without(suspects), top, len(header)))
-    body.take("rule-rows", (row for row in suspects if _is_rule(row[1])))
     top = body.without(top)
     below = [cells for _number, cells in top[1:]]
     if below and len(header) > 1 and (is_units(top[0][1], below) or is_numbering(top[0][1], below, header)):
         body.take("units-row", top[:1])
+    body.take("rule-rows", (row for row in suspects if _is_rule(row[1])))
     body.take("subtotal-rows", subtotals.find(table.between, body.without(suspects), is_blank | body.numbers))
     _take_end(body, table, len(header), is_blank)
     if body.second == END:
@@ -169,7 +169,7 @@ def _is_header(row: Cells, parts: Sequence[set[str]]) -> bool:
 
 
 def _is_rule(row: Cells) -> bool:
-    """Say whether a row is only lines, or those and a total's word; beside any other name, dashes are missing values."""
+    """Say whether a row is only lines, or those and a total's word; beside other names, dashes are missing values."""
     texts = [text_of(row[column]) for column in where_filled(row)]
     lines = texts[1:] if texts and re.match(subtotals.FIRST, texts[0], re.IGNORECASE) else texts
     return bool(lines) and all(re.fullmatch(RULE, one) for one in lines)

@@ -344,7 +344,9 @@ def test_these_need_no_careful_reader(file: Path, text: str, monkeypatch: pytest
     assert len(read(file, text).rows) == 2
 
 
-def test_lines_of_dashes_are_no_data_but_dashes_beside_a_name_are() -> None:
-    table = read(b"clave,puesto,sueldo\n1,a,70\n2,b,---\nTotal Depto,,  -----\n3,c,51\n,,=====\n4,d,33\n")
+def test_lines_of_dashes_are_no_data_but_dashes_beside_a_name_are(tmp_path: Path) -> None:
+    (file := tmp_path / "a.csv").write_text(
+        "id,puesto,sueldo\n1,a,70\n2,b,---\nTotal Depto,,  -----\n3,c,51\n,,=====\n4,d,33"
+    )
 
-    assert [one.row for one in table.said("rule-rows")[0].examples] == [4, 6]
+    assert lost(read_file(file)) == {"rule-rows": [4, 6]}
