@@ -52,8 +52,8 @@ def test_rows_are_not_short_of_a_column_that_is_none() -> None:
     ("top", "found"),
     [
         (f",Total,{WHOLE},{2 * WHOLE}", {"total-among-rows": [2]}),
-        (f',Nacional,"{WHOLE:,}",7', {"total-among-rows": [2]}),
-        (f"0,Total,{WHOLE},7¶99,Colima,{WHOLE - 9},1¶98,Jalisco,9,1", {"total-among-rows": [2]}),
+        (f',Nacional,"{WHOLE:,}",7', {"total-among-rows": [2], "may-be-totals": [2]}),
+        (f"0,Total,{WHOLE},7¶99,Colima,{WHOLE - 9},1¶98,Jalisco,9,1", {"total-among-rows": [2], "may-be-totals": [2]}),
         (f",Total,{WHOLE + 1},{2 * WHOLE + 1}", {"total-among-rows": [2]}),
         (f"0,Colima,{WHOLE},{2 * WHOLE}", {"total-among-rows": [2]}),
         ("0,Estatal,1500,3000", {}),
