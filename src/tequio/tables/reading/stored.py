@@ -67,6 +67,7 @@ class SharedTexts:
         self._file.flush()
 
     def _start(self, name: str, attributes: dict[str, str]) -> None:
+        name = name.rpartition(":")[2]  # some programs give a prefix to the runs of a text alone
         self._is_text = name == "t" and not self._spoken
         self._spoken += name == "rPh"  # how a word is pronounced, in Japanese
         if name in TAGS:
@@ -77,7 +78,7 @@ class SharedTexts:
             self._parts.append(text)
 
     def _end(self, name: str) -> None:
-        self._is_text = False
+        name, self._is_text = name.rpartition(":")[2], False
         if name == "rPh":
             self._spoken -= 1
         elif name == "si":
