@@ -101,7 +101,7 @@ def read_figures(
 
 def _find_steps(columns: Sequence[str], rows: Sequence[Sequence[str | None]]) -> list[str]:
     """Return the columns of keys that stand in steps, one for each level: digits and gaps, before the rows' names."""
-    steps = []
+    steps = list[str]()
     for name, column in zip(columns[:-1], zip(*rows, strict=True), strict=False):
         seen = [text for one in column if (text := text_of(one))]
         if sum(kind_of(one) == "text" for one in seen[:_TRIED]) * 2 > len(seen[:_TRIED]):

@@ -112,7 +112,7 @@ def test_rows_that_may_be_totals_are_doubted_and_no_others(base: duckdb.DuckDBPy
 
 
 def test_a_row_that_is_only_near_a_sum_is_data(base: duckdb.DuckDBPyConnection) -> None:
-    lines = []
+    lines = list[str]()
     for at, state in enumerate(("Colima", "Sonora", "Tabasco", "Nayarit")):
         parts = [(31_013 + 7_919 * ((at + age * 3) % 7), 30_211 + 6_007 * ((at + age * 5) % 9)) for age in range(6)]
         parts += [(5203, 6892), (1726, 2786), (529, 879), (70, 144), (2874, 3085) if at == 1 else (300 + at, 410)]
