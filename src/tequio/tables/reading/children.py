@@ -25,7 +25,7 @@ from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Finding, Severity, note
 from tequio.tables.limits import Limits
 from tequio.tables.reading import sipot
-from tequio.tables.reading.cells import INSIDE, text_of
+from tequio.tables.reading.cells import INSIDE, text_of, where_filled
 from tequio.tables.reading.origins import Origins, name_sheet
 from tequio.tables.reading.package import too_big, too_wide
 from tequio.tables.reading.quantities import is_quantity
@@ -60,6 +60,13 @@ _WORDS: Words = {
             "first, so that they are added once. If each has its own, give each an ID.",
             "Column “%(column)s”: %(n)s records have the ID of an earlier one. The figures of an ID stand only beside "
             "its first record, so that they are added once. If each has its own, give each an ID.",
+        ),
+    ),
+    "record-goes-on": (
+        Severity.NOTE,
+        ngettext(
+            "Column “%(column)s”: 1 row has only an ID. It was given the words of the record above it.",
+            "Column “%(column)s”: %(n)s rows have only an ID. They were given the words of the record above them.",
         ),
     ),
     "child-rows-shared": (
@@ -151,9 +158,19 @@ class Join:
         return Sheet(self.main.name, self.header, rows, findings, origins=self.origins, declared=declared)
 
     def _read_rows(self, findings: list[Finding], declared: Declared) -> Iterator[Row]:
-        records = (row for row in self.main.rows if any(map(text_of, row[1])))
-        for count, (number, cells) in enumerate(records, start=1):
-            yield from self._join_record(count, number, cells)
+        ids, count, line = {one.at for one in self.children}, 0, 0
+        record: _Cells = []
+        for number, cells in self.main.rows:
+            filled = set(where_filled(cells))
+            if filled and record and filled <= ids:  # more IDs of the record above
+                words = _drop_figures(record, self.main, self.head)
+                cells = [cells[at] if at in ids else word for at, word in enumerate(words)]
+                self.seen.add("record-goes-on", number, self.places[min(filled)], "")
+            elif filled:
+                record, count, line = cells, count + 1, 0
+            for row in self._join_record(count, line, number, cells) if filled else ():
+                line += 1
+                yield row
         findings += name_sheet(self.seen.findings(dict(enumerate(self.header))), self.main.name)
         for child in self.children:
             yield from self._read_orphans(child, findings)
@@ -169,12 +186,12 @@ class Join:
             declared.texts |= {places[at] for at in sheet.declared.texts if is_here} if sheet.declared else set()
         declared.texts |= {one.start - 1 for one in self.children}
 
-    def _join_record(self, count: int, number: int, cells: _Cells) -> Iterator[Row]:
+    def _join_record(self, count: int, first: int, number: int, cells: _Cells) -> Iterator[Row]:
         beside = {one: self._take_rows(one, number, cells[one.at]) for one in self.children}
         lines = max(1, *map(len, beside.values()))
         words = _drop_figures(cells, self.main, self.head) if lines > 1 else cells
         for line in range(lines):
-            row: _Cells = [str(count), str(line + 1)] if self.is_numbered else []
+            row: _Cells = [str(count), str(first + line + 1)] if self.is_numbered else []
             row += [None] * (len(self.header) - len(row))
             for place, cell in zip(self.places, words if line else cells, strict=True):
                 row[place] = cell

@@ -56,6 +56,17 @@ def test_children_of_one_row_are_only_more_columns_and_empty_ones_none(tmp_path:
     ]  # fmt: skip
 
 
+def test_a_row_with_only_an_id_goes_on_with_the_record_above(tmp_path: Path) -> None:
+    trip = make_trip(7, 1050)
+    more = [8 if cell == 7 else None for cell in trip]
+
+    table, _sheet = read(tmp_path, make_format([trip, more], COSTS))
+
+    assert (table["Número de registro"], table["Número de renglón"]) == (["1"] * 3, ["1", "2", "3"])
+    assert (table["Ejercicio"], table["Importe total"]) == (["2025"] * 3, ["1050", None, None])
+    assert table["Gastos › Importe"] == ["600", "300", "150"]
+
+
 def test_shared_ids_and_orphans_of_either_side_are_told(tmp_path: Path) -> None:
     trips = [make_trip(8, 1), make_trip(8, 2), make_trip(9, 3)]
 
