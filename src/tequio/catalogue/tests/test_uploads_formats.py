@@ -102,7 +102,7 @@ def test_any_other_file_waits_for_its_description(world: Any) -> None:
 
 
 def test_one_button_joins_the_sheets_and_findings_name_theirs(world: Any, tmp_path: Path) -> None:
-    sheets = {"Enero": [["Obra", "Monto"], ["Pozo", 1], ["Barda", 2]], "Febrero": [["Monto", "Obra"], [4, "Puente "]]}
+    sheets = {"Enero": [["Obra", "Monto"], ["Pozo", 1], ["Barda", 2]], "Febrero": [["Monto", "Obra"], [4, "CamiÃ³n"]]}
     upload = check(world, write_sheets(tmp_path / "x", sheets).read_bytes())
     assert " --" not in read_page(world, upload)
 

@@ -72,6 +72,15 @@ def test_the_maker_begins_with_the_keys_and_shows_their_names(world, at):
     assert read_table(figure.table) == [("Asientos", "7"), ("Aguascalientes", "5")]
 
 
+def test_two_spellings_of_one_place_do_not_give_its_name_two_figures(world, at):
+    text = "estado,municipio,viviendas\nYucatán,MERIDA,5\nYucatán,MÉRIDA,7\nCampeche,Carmen,3\n"
+    version = worlds.publish_data(world, at, text)
+
+    table = draw_figure(Asking(version, "agrupar=estado&agrupar=municipio&medir=viviendas.suma")).table
+
+    assert ("MERIDA" in table, "MÉRIDA" in table, "Mérida, Yuc." in table) == (True, True, False)
+
+
 NL = [("Monterrey", "7"), ("Apodaca", "5")]
 
 

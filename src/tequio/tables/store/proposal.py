@@ -9,14 +9,14 @@ from typing import Any
 from tequio.kit.text import fold
 from tequio.tables import engine
 
+_SEX = "(?i)mujer|hombre|^(femenino|masculino)$"
 # By what is proposed: the name of the column that says it, its kind, and how it is taken from that column.
 _COLUMNS = {
     "unit": (r"area(\(s\))? responsable(\(s\))? (que genera|de la informacion).*", "string", "mode({})"),
     "first_day": (r"fecha de inicio del periodo que se informa.*", "date", "max({})"),
     "last_day": (r"fecha de termino del periodo que se informa.*", "date", "max({})"),
-    "sex": (r"(.*(->|›) )?sexo\b.*", "string", "any_value({0}) FILTER ({0} ILIKE '%mujer%' OR {0} ILIKE '%hombre%' OR "
-            "{0} ILIKE 'femenino' OR {0} ILIKE 'masculino')"),
-}  # fmt: skip
+    "sex": (r"(.*(->|›) )?sexo\b.*", "string", f"CASE WHEN regexp_matches(mode({{0}}), '{_SEX}') THEN mode({{0}}) END"),
+}
 
 
 def propose_description(

@@ -102,6 +102,8 @@ def _name_areas(version: Version, answer: Answer) -> tuple[Answer, str]:
     keyed = [(key, row) for row in answer.rows if not is_total(key := areas.locate(row))]
     states = {key[:2] for key, _row in keyed if name_area(key)}
     rows = tuple((name_area(key, with_state=len(states) > 1) or row[-2], row[-1]) for key, row in keyed)
+    if len(dict(rows)) < len(rows):  # one area, spelled in two ways: one name must not have two figures
+        return answer, own
     level = name_level(is_municipal=bool(areas.municipality))
     wish = replace(wish, groups=(Grouping(replace(areas.fields[-1], label=level)),))
     named = replace(answer, columns=(head_figures(level, "", "")[0], answer.columns[-1]), rows=rows, wish=wish)

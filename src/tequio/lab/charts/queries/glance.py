@@ -81,7 +81,7 @@ def _draw_areas(version: Version, areas: Areas, state: str) -> dict[str, Any] | 
     states = sorted({key[:2] for key in sums}, key=lambda key: (key != own, fold(USUAL_NAMES[key])))
     states = states if areas.municipality else []
     if state not in states:  # a mean of municipalities is not the rate of their state
-        state = states[0] if len(states) == 1 or (states and is_mean and state != COUNTRY) else COUNTRY
+        state = states[0] if len(states) == 1 or (own in states and is_mean and state != COUNTRY) else COUNTRY
     what = _name_quantity(quantity, is_single=is_single)
     shown = {key: one for key, one in sums.items() if state in (COUNTRY, key[:2])}
     whole = _join_states(sums) if state == COUNTRY else shown
