@@ -41,9 +41,13 @@ def _find_unseen(table: Figures, column: Label) -> list[str]:
     """Return the words for a whole in a column of places of a long table: sorted by name, it stands anywhere."""
     if table.last <= len(column.seen) or not _DIVIDES.search(column.called) or column.seen[0][-1].isdigit():
         return []
-    different = f"(SELECT DISTINCT {column.cell} AS said FROM data)"
-    asked = f"SELECT said FROM {different} WHERE {words.match_sql('said', words.WHOLE)} ORDER BY 1 LIMIT {_MOST}"
+    asked = f"{_select_different(column, words.match_sql('said', words.WHOLE))} ORDER BY 1 LIMIT {_MOST}"
     return [one for (one,) in table.ask(asked)]
+
+
+def _select_different(column: Label, where: str) -> str:
+    """Return the query of a column's different cells, as `said`. Behind DISTINCT, DuckDB would test every row."""
+    return f"SELECT said FROM (SELECT max({column.cell}) AS said FROM data GROUP BY {column.cell}) WHERE {where}"
 
 
 def find_by_label(table: Figures, column: Label, label: str, found: Collection[int]) -> set[int]:
@@ -59,8 +63,7 @@ def _find_called(table: Figures, column: Label, label: str, found: Collection[in
     others = [one.cell for one in table.labels if one is not column]
     above = ", ".join(f"last_value({one} IGNORE NULLS) OVER (ORDER BY rowid) AS {one}" for one in sparse)
     rows = f"(SELECT rowid, * REPLACE ({above}) FROM data)" if sparse else "data"
-    same = f"SELECT {column.cell} FROM (SELECT DISTINCT {column.cell} FROM data) WHERE "
-    same += f"{words.fold_sql(column.cell)} = {quote_text(label)}"
+    same = _select_different(column, f"{words.fold_sql('said')} = {quote_text(label)}")
     is_whole = f"({column.cell} IN ({same})) IS true" if label else f"{column.cell} IS NULL"
     if found and not table.ask(f"SELECT 1 FROM data WHERE {is_whole} AND {select_rest(found)} LIMIT 1"):
         return set()
