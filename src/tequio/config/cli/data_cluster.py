@@ -33,7 +33,7 @@ def run_check(address: str, files: Sequence[str], part: str, terms: Terms, repor
             verdicts.append(verdict)
             documents.append(plain.verdict_json(verdict, tongue()) | (_describe_counts(counted) if counted else {}))
             if not reports.as_json:
-                size = counted and (counted.checked.rows, len(counted.readings))
+                size = (counted.checked.rows, len(counted.readings)) if counted else None
                 typer.echo("\n".join(plain.verdict_lines(verdict, tongue(), size=size)))
     if reports.as_json:
         print_json(documents if len(files) > 1 else documents[0])
