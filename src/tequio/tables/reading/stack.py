@@ -45,6 +45,12 @@ class _Part:
     aside: list[Row]
     findings: list[Finding]
 
+    def read_rows(self, most: int) -> Iterator[tuple[int, bool, list[str | None]]]:
+        """Yield its first rows: the number of each, whether it is a total, and its cells."""
+        with self.file.open("rb") as kept:
+            for _row in range(most):
+                yield marshal.load(kept)  # noqa: S302 (we wrote it)
+
 
 def stack_sheets(book: Book, tabs: Sequence[Tab], scratch: Path) -> Sheet:
     """Read the sheets of one table, in their order. Raises Unreadable."""
@@ -98,15 +104,13 @@ def _keep_part(table: Loaded, tab: Tab, names: dict[str, tuple[int, str]], file:
 
 def _read_parts(parts: Sequence[_Part], width: int, origins: Origins) -> Iterator[Row]:
     for part in parts:
-        with part.file.open("rb") as kept:
-            for _row in range(part.rows):
-                number, is_total, cells = marshal.load(kept)  # noqa: S302 (we wrote it)
-                row: list[str | None] = [part.tab.name, *[None] * (width - 1)]
-                for place, cell in zip(part.places, cells, strict=True):
-                    row[place] = cell
-                number = origins.add_row(part.tab.name, number)
-                origins.totals += [number] * is_total
-                yield number, row
+        for number, is_total, cells in part.read_rows(part.rows):
+            row: list[str | None] = [part.tab.name, *[None] * (width - 1)]
+            for place, cell in zip(part.places, cells, strict=True):
+                row[place] = cell
+            number = origins.add_row(part.tab.name, number)
+            origins.totals += [number] * is_total
+            yield number, row
         part.file.unlink()
     for part in parts:
         origins.add_aside(part.tab.name, part.aside)
@@ -117,11 +121,10 @@ def _find_copies(parts: Sequence[_Part]) -> list[Finding]:
     known, copies, count = set[int](), list[Example](), 0
     for part in parts:
         period, own = tuple(_PERIOD.findall(fold(part.tab.name))), dict[int, int]()
-        with part.file.open("rb") as kept:
-            for _row in range(rows := min(part.rows, _COMPARED)):
-                number, _is_total, cells = marshal.load(kept)  # noqa: S302 (we wrote it)
-                filled = frozenset(one for one in zip(part.places, cells, strict=True) if one[1])
-                own.setdefault(hash((period, filled)), number)
+        rows = min(part.rows, _COMPARED)
+        for number, _is_total, cells in part.read_rows(rows):
+            filled = frozenset(one for one in zip(part.places, cells, strict=True) if one[1])
+            own.setdefault(hash((period, filled)), number)
         again = [number for key, number in own.items() if key in known]
         if len(again) > max(1, rows / 10) and len(own) > 0.8 * rows:  # else rows are alike within one sheet too
             count += len(again)
