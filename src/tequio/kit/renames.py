@@ -124,11 +124,11 @@ class OldNames:
     def exec_module(self, module: ModuleType) -> None:
         """Answer for the names of a module, and of its classes, where they live now."""
         module.__getattr__ = of(module.__name__)  # type: ignore[method-assign]
-        for old, present in MOVED.items():
-            home, _dot, name = old.rpartition(".")
-            owner = vars(module).get(home.removeprefix(f"{module.__name__}."))
-            if isinstance(owner, type):
-                setattr(owner, name, Renamed(present.rpartition(".")[2]))
+        prefix = f"{module.__name__}."
+        for old in [old for old in MOVED if old.startswith(prefix)]:
+            home, _dot, name = old.removeprefix(prefix).rpartition(".")
+            if isinstance(owner := vars(module).get(home), type):
+                setattr(owner, name, Renamed(MOVED[old].rpartition(".")[2]))
 
 
 def install() -> None:
