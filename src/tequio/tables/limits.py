@@ -40,5 +40,6 @@ class Limits:
     pause: Callable[[], None] | None = None  # called between the pieces of a workbook, also while they give no row
 
 
+DRIFT = 0.2  # of the rows of the version before: a larger change is told
 DEFAULT = Limits()
 SPARING = Limits(held=60_000_000)  # the same memory whatever the size of a file

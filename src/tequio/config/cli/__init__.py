@@ -5,6 +5,7 @@ import gc
 import os
 import signal
 import sys
+from pathlib import Path
 
 from tequio.kit import renames
 from tequio.kit.stack import reserve_stack
@@ -16,7 +17,11 @@ def main() -> None:
     if words[:1] in (["data"], ["plain"]):
         # Modules come in and none goes: to look for rubbish among them is time lost.
         gc.set_threshold(200_000)
-        sys.setswitchinterval(0.0003)  # a thread that comes back from DuckDB would wait 5 ms for each other one
+        sys.setswitchinterval(0.0001)  # a thread that comes back from DuckDB would wait 5 ms for each other one
+        if _is_plain_check(words):
+            from tequio.config.cli.data_checking import run_plain_check
+
+            sys.exit(run_plain_check(list(map(Path, words[2:]))))
         from tequio.config.cli import data, plain
     else:
         from tequio.config.cli import whole
@@ -24,6 +29,12 @@ def main() -> None:
     from tequio.config.cli.quick import NO_HELP
 
     app(words, prog_name="tequio", default_map=NO_HELP)
+
+
+def _is_plain_check(words: list[str]) -> bool:
+    """Tell whether the words are `data check` and files, in which there is nothing to parse."""
+    files = words[2:] if words[:2] == ["data", "check"] else []
+    return bool(files) and all(os.path.isfile(one) and not one.startswith("-") for one in files)
 
 
 def run() -> None:

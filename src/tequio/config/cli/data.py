@@ -12,11 +12,11 @@ from typing import Annotated
 
 import typer
 
+from tequio.config.cli.console import WARNED as WARNED
+from tequio.config.cli.console import refuse_folder
 from tequio.config.cli.frame import Json, _, app, command
 from tequio.config.cli.quick import QuickCommand
-
-WARNED = 4
-DRIFT = 0.2
+from tequio.tables.limits import DRIFT
 
 group = typer.Typer(
     name="data",
@@ -25,14 +25,6 @@ group = typer.Typer(
     no_args_is_help=True,
 )
 app.add_typer(group)
-
-
-def refuse_folder(file: Path) -> Path:
-    """Take a folder for wrong usage, unless it is a Data Package."""
-    if file.is_dir() and not (file / "datapackage.json").exists():
-        says = _("%(file)s is a folder without a datapackage.json. Name a file in it.")
-        raise typer.BadParameter(says % {"file": file}, param_hint="FILE")
-    return file
 
 
 File = Annotated[Path, typer.Argument(metavar="FILE", help=_("The file."), exists=True, callback=refuse_folder)]

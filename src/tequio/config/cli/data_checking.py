@@ -11,14 +11,11 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
 
-import typer
-
-from tequio.config.cli.data import DRIFT, WARNED, refuse_folder
-from tequio.config.cli.frame import REFUSED, _, complain, tongue
+from tequio.config.cli.console import REFUSED, WARNED, _, complain, echo, refuse_folder, refuse_usage, run_work, tongue
 from tequio.tables import checked
 from tequio.tables.checked import Terms, Verdict
 from tequio.tables.finding import Finding, Severity
-from tequio.tables.limits import Unreadable
+from tequio.tables.limits import DRIFT, Unreadable
 from tequio.tables.reports import losses, plain
 
 if TYPE_CHECKING:
@@ -38,10 +35,18 @@ class Reports:
     fails_warnings: bool
 
 
+def run_plain_check(files: Sequence[Path]) -> int:
+    """Check files that exist, with no option, and return the exit code."""
+    try:
+        return run_work(run_check, lambda: run_check(files, "", Terms(), Reports(False, None, None, None, True)))
+    except BrokenPipeError:  # whoever read the report has enough
+        return REFUSED
+
+
 def run_check(files: Sequence[Path], part: str, terms: Terms, reports: Reports) -> int:
     """Check one table or several, and return the exit code of the worst."""
     if len(files) == 1 and not refuse_folder(files[0]).exists():
-        raise typer.BadParameter(_("There is no file %(file)s.") % {"file": files[0]}, param_hint="FILE")
+        raise refuse_usage(_("There is no file %(file)s.") % {"file": files[0]}, "FILE")
     prepare_reports(files, reports)
     if len(files) == 1 and (part or reports.html or reports.xlsx or not checked.is_package(files[0])):
         verdicts = [_check_one(files[0], part, terms, reports)]
@@ -54,7 +59,7 @@ def prepare_reports(files: Sequence[Path], reports: Reports) -> None:
     """Make the folders of the reports; refuse one that would be written over a file that is checked."""
     for option, report in (("--html", reports.html), ("--xlsx", reports.xlsx), ("--junit", reports.junit)):
         if report and report.exists() and any(one.exists() and report.samefile(one) for one in files):
-            raise typer.BadParameter(_("%(file)s is there already.") % {"file": report}, param_hint=option)
+            raise refuse_usage(_("%(file)s is there already.") % {"file": report}, option)
         if report:
             report.parent.mkdir(parents=True, exist_ok=True)
 
@@ -93,22 +98,22 @@ def _check_one(file: Path, part: str, terms: Terms, reports: Reports) -> Verdict
     if reports.as_json:
         print_json(plain.as_json(held.found, tongue()))
     else:
-        typer.echo("\n".join(plain.lines(held.found, tongue())))
+        echo("\n".join(plain.lines(held.found, tongue())))
         for way in next((one.coarsenings for one in held.found.suspicions if one.coarsenings), ()):
             says = _("To write it so: tequio data convert FILE NEW.csv --coarsen %(way)s (unique rows: %(alone)s)")
-            typer.echo(says % {"way": way.code, "alone": f"{way.alone:,}"})
+            echo(says % {"way": way.code, "alone": f"{way.alone:,}"})
     return Verdict(file, part, held.found)
 
 
 def _check_several(files: Sequence[Path], part: str, terms: Terms, reports: Reports) -> list[Verdict]:
     if reports.html or reports.xlsx:
         says = _("This report is of one table. Name one file, and its --part where it holds several.")
-        raise typer.BadParameter(says, param_hint="--html" if reports.html else "--xlsx")
+        raise refuse_usage(says, "--html" if reports.html else "--xlsx")
     verdicts = []
     for verdict in checked.check_files(files, terms, part=part):
         verdicts.append(verdict)
         if not reports.as_json:
-            typer.echo("\n".join(plain.verdict_lines(verdict, tongue())))
+            echo("\n".join(plain.verdict_lines(verdict, tongue())))
     if reports.as_json:
         print_json([plain.verdict_json(one, tongue()) for one in verdicts])
     return verdicts
@@ -120,7 +125,7 @@ def _show_steps(*, quiet: bool) -> Iterator[Callable[[str], None]]:
 
     def show(what: str) -> None:
         if not quiet and sys.stderr.isatty():
-            typer.echo(f"\r\x1b[K{what}{'…' if what else ''}", err=True, nl=False)
+            echo(f"\r\x1b[K{what}{'…' if what else ''}", err=True, nl=False)
 
     try:
         yield show
@@ -139,7 +144,7 @@ def run_personal(file: Path, part: str, *, as_json: bool) -> int:
     if as_json:
         print_json([one.as_json(tongue()) for one in told])
     else:
-        typer.echo("\n".join(one.say(tongue()) for one in told) or _("No personal data was found."))
+        echo("\n".join(one.say(tongue()) for one in told) or _("No personal data was found."))
     if unseen := [one for one in table.findings if one.is_loss]:
         tell_doubts(file, unseen, shows_text=False)
         complain(_("What was set aside was not searched for personal data."))
@@ -155,13 +160,13 @@ def tell_doubts(file: Path, findings: Iterable[Finding], *, shows_text: bool = T
         complain(f"{plain.escape_text(str(file))}:")
     for finding in doubts:
         for line in plain.spell_finding(finding if shows_text else drop_text(finding), tongue()):
-            typer.echo(f"  {line}", err=True)
+            echo(f"  {line}", err=True)
     return any(map(losses.is_lost, doubts))
 
 
 def print_json(document: Any) -> None:
     """Answer a program."""
-    typer.echo(json.dumps(document, ensure_ascii=False, indent=1, default=str))
+    echo(json.dumps(document, ensure_ascii=False, indent=1, default=str))
 
 
 def read_terms(
@@ -187,7 +192,7 @@ def _read_schema(rules: Path) -> Schema:
     try:
         document = json.loads(rules.read_text(encoding="utf-8-sig"))
     except (ValueError, OSError, RecursionError) as error:
-        raise typer.BadParameter(_("It is not JSON: %(why)s") % {"why": error}, param_hint="--rules") from error
+        raise refuse_usage(_("It is not JSON: %(why)s") % {"why": error}, "--rules") from error
     return schema.parse(document)
 
 
@@ -195,7 +200,7 @@ def _read_catalogue(said: str) -> tuple[str, Catalogue]:
     """Read a list that the rules name: all columns of its file, in their order."""
     name, _equals, path = said.partition("=")
     if not path or not Path(path).is_file():
-        raise typer.BadParameter(_("Write it as NAME=FILE: %(said)s") % {"said": said}, param_hint="--with")
+        raise refuse_usage(_("Write it as NAME=FILE: %(said)s") % {"said": said}, "--with")
     return name, _ask_table(Path(path), "SELECT COLUMNS(*)::VARCHAR FROM data")
 
 

@@ -14,7 +14,7 @@ from tempfile import TemporaryDirectory
 
 import typer
 
-from tequio.config.cli.data import WARNED
+from tequio.config.cli.console import WARNED
 from tequio.config.cli.data_checking import print_json, tell_doubts
 from tequio.config.cli.frame import _, complain, tongue
 from tequio.tables import checked

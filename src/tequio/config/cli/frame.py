@@ -11,36 +11,28 @@ from __future__ import annotations
 
 import atexit
 import gc
-import gettext
 import os
 import shutil
 from collections.abc import Callable
 from functools import wraps
 from importlib import import_module
-from inspect import signature
 from pathlib import Path
 from typing import Annotated, Any
 
 import typer
-from typer.models import OptionInfo
 
+from tequio.config.cli.console import INTERRUPTED as INTERRUPTED
+from tequio.config.cli.console import NOT_READY as NOT_READY
+from tequio.config.cli.console import REFUSED as REFUSED
+from tequio.config.cli.console import _ as _
+from tequio.config.cli.console import complain as complain
+from tequio.config.cli.console import read_shell_language, run_work
+from tequio.config.cli.console import tongue as tongue
 from tequio.config.given import trouble
 from tequio.config.given.trouble import Trouble
-from tequio.kit.policy import Denied, Refused
-from tequio.kit.tongue import spoken
-from tequio.tables.limits import Unreadable
 
-REFUSED, NOT_READY, INTERRUPTED = trouble.REFUSED, trouble.NOT_READY, 130
 _BEGUN: list[Path] = []  # the folders that this command makes to begin an installation in
 
-
-def _shell_language() -> str:
-    said = next((value for name in ("LC_ALL", "LC_MESSAGES", "LANG") if (value := os.environ.get(name))), "")
-    return "es" if said.startswith("es") else "en"
-
-
-_TONGUE = spoken(_shell_language())
-_ = _TONGUE.gettext
 
 app = typer.Typer(
     name="tequio",
@@ -75,50 +67,11 @@ def command[**P](
 
 
 def run_command(function: Callable[..., Any], work: Callable[[], int | None]) -> int:
-    """Do the work of a command, say why if it is refused, and return the exit code."""
+    """Do the work of a command and return its exit code; a home that it leaves unfinished is taken away."""
     try:
-        return work() or 0
-    except Refused as no:
-        complain(f"{_name_option(function, no.field)}{no.reason}")
-        return REFUSED
-    except Denied as no:
-        complain(str(no.reason))
-        return REFUSED
-    except Unreadable as no:
-        complain(no.say(_TONGUE))
-        return REFUSED
-    except KeyboardInterrupt:
-        return INTERRUPTED
-    except Exception as error:
-        if type(error).__name__ == "NotInstalled":
-            complain(_("This installation has no name yet. Run `tequio init`."))
-            return NOT_READY
-        from tequio.config.ops import explaining
-
-        found = explaining.explain(error)
-        if found is None:
-            raise
-        complain(found.say(_TONGUE))
-        return found.code
+        return run_work(function, work)
     finally:
         _drop_unfinished_home()
-
-
-def _name_option(function: Callable[..., Any], field: str | None) -> str:
-    """Return the option that a refusal is about, as it is typed; an argument has no name, and is in the reason."""
-    given = signature(function, eval_str=True).parameters.get((field or "").replace("-", "_"))
-    is_option = given and any(isinstance(one, OptionInfo) for one in getattr(given.annotation, "__metadata__", ()))
-    return f"--{field}: " if is_option else ""
-
-
-def tongue() -> gettext.NullTranslations:
-    """Return what translates the sentences of the pure parts."""
-    return _TONGUE
-
-
-def complain(text: str) -> None:
-    """Say why something was refused."""
-    typer.echo(f"tequio: {text}", err=True)
 
 
 def read_settings() -> None:
@@ -156,7 +109,7 @@ def set_up(*, begins: bool = False, wires: bool = True) -> None:
     load_modules(django.setup)
     atexit.register(gc.unfreeze)
     atexit.register(connections.close_all)  # SQLite then puts all that it wrote in its one file
-    translation.activate("es-mx" if _shell_language() == "es" else "en")
+    translation.activate("es-mx" if read_shell_language() == "es" else "en")
     if begins:
         _begin_home()
 
