@@ -22,7 +22,7 @@ from tequio.config.cli import main
 main()
 """
 _UNUSED = {
-    "cryptography", "django", "lxml", "numpy", "openpyxl", "pydantic", "rich", "stdnum", "xlrd",
+    "cryptography", "django", "lxml", "numpy", "openpyxl", "pydantic", "rich", "stdnum", "typer", "xlrd",
     "tequio.tlog", "tequio.config.cli.whole", "tequio.tables.store", "tequio.tables.query",
     "tequio.tables.reading.workbook", "tequio.tables.reading.jsons", "tequio.tables.reading.geo",
 }  # fmt: skip
@@ -45,8 +45,13 @@ def test_what_judges_a_table_is_not_imported_before_the_table_is_being_read() ->
 
     loaded = set(subprocess.run([sys.executable, "-c", load], capture_output=True, text=True).stdout.split())
 
-    assert "tequio.tables.loading" in loaded
-    assert not loaded & {"tequio.tables.assessment", "tequio.tables.personal", "tequio.tables.rules.rule"}
+    assert "tequio.tables.engine" in loaded
+    assert not loaded & {
+        "tequio.tables.assessment",
+        "tequio.tables.loading",
+        "tequio.tables.personal",
+        "tequio.tables.rules.rule",
+    }
 
 
 def test_a_site_starts_without_the_libraries_that_write_office_files_calendars_and_rdf(tmp_path: Path) -> None:
@@ -90,6 +95,32 @@ def test_a_check_ends_with_its_code_and_all_its_output_and_leaves_nothing(tmp_pa
 
     assert (done.returncode, json.loads(done.stdout)["rows"]) == (code, 2)
     assert not list(scratch.iterdir())
+
+
+@pytest.mark.parametrize("encoding", ["utf-8", "ascii"])
+def test_a_check_without_options_says_what_one_with_them_does(tmp_path: Path, encoding: str) -> None:
+    file = tmp_path / "obras.csv"
+    file.write_text("obra,años\nPuente,12\nPuente,12\n")
+    command = [str(Path(sys.executable).with_name("tequio")), "data", "check", str(file)]
+    given = {"LC_ALL": "es_MX.UTF-8", "PYTHONIOENCODING": encoding}
+
+    plain, parsed = (subprocess.run([*command, *more], capture_output=True, env=given) for more in ([], ["--part="]))
+
+    assert (plain.returncode, plain.stdout, plain.stderr) == (4, parsed.stdout, b"")
+    assert "años" in plain.stdout.decode()
+
+
+def test_a_check_whose_reader_has_gone_ends_in_silence(tmp_path: Path) -> None:
+    file = tmp_path / "obras.csv"
+    file.write_text("obra,monto\nPuente,12\n")
+    command = [str(Path(sys.executable).with_name("tequio")), "data", "check", str(file)]
+    reading, writing = os.pipe()
+    os.close(reading)
+
+    with open(writing, "wb") as pipe:
+        done = subprocess.run(command, stdout=pipe, stderr=subprocess.PIPE, text=True)
+
+    assert (done.returncode, done.stderr) == (1, "")
 
 
 def test_a_full_disk_is_told_in_words_where_there_is_no_installation(tmp_path: Path) -> None:

@@ -107,7 +107,8 @@ class Held:
         starts = [f"regexp_matches(coalesce({one}, {two}), {quote_text(first)})"]
         if not any(map(str.isdigit, one + two)):  # then neither a header nor a total begins with a digit
             starts = [f"CASE WHEN {one} >= '0' AND {one} < ':' THEN false ELSE {starts[0]} END"]
-        starts += (f"starts_with({two}, {quote_text(word)})" for word in second)
+        said = " OR ".join(f"starts_with({two}, {quote_text(word)})" for word in second)
+        starts += [f"CASE WHEN {two} >= {quote_text(min(second))} THEN {said} END"] if second else []
         if others:
             rule = f"regexp_full_match(trim(coalesce({', '.join(others)})), '{RULE}')"
             starts.append(f"CASE WHEN {one} IS NULL AND {two} IS NULL THEN {rule} END")
@@ -164,7 +165,7 @@ class Held:
         return findings
 
     def find_totals(
-        self, choice: Totals, known: Collection[int], said: Sequence[Finding] | None = ()
+        self, choice: Totals, known: Collection[int], said: Sequence[Finding] | None, few: Mapping[str, str] | None
     ) -> tuple[list[int], list[Finding]]:
         """Return the rowids of the totals among the rows that are left, with the `known`, and what is said of them.
 
@@ -172,7 +173,7 @@ class Held:
         """
         from tequio.tables.totals.finder import find_totals
 
-        ids, doubted = find_totals(self.connection, self.columns, self.last, known)
+        ids, doubted = find_totals(self.connection, self.columns, self.last, known, few)
         told = [tell_totals(choice, len(ids), self._show_first(ids))] if ids else []
         if choice is Totals.DATA:
             return ids, told

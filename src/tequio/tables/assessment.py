@@ -106,7 +106,7 @@ def _assess_on(
     profiled = profile.profile_columns(on, checked)
     doubts = find_doubts(table, guessing, on.language(readings, checked.odd), profiled)
     repeated = _count_repeated(on, profiled, rules)
-    table.find_totals()  # while the search for personal data ends
+    table.find_totals({name: one.source for name, one in checked.few.items()})  # while the other search ends
     suspicions = suspected()
     hidden = {one.column for one in suspicions if one.needs_decision}
     columns = [_mask_profile(one) if one.name in hidden else one for one in profiled]

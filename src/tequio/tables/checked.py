@@ -24,15 +24,16 @@ from typing import TYPE_CHECKING, Any
 import duckdb
 
 from tequio.kit.tongue import gettext_noop as _
-from tequio.tables import engine, loading
+from tequio.tables import engine
 from tequio.tables.finding import Finding, Severity
 from tequio.tables.limits import SPARING, Limits, Unreadable
-from tequio.tables.reading.opening import Source, open_table
 from tequio.tables.totals.choice import Totals
 
 if TYPE_CHECKING:
+    from tequio.tables import loading
     from tequio.tables.assessment import Assessment
     from tequio.tables.packages.descriptor import Package
+    from tequio.tables.reading.opening import Source
     from tequio.tables.rules.engine import Catalogue
     from tequio.tables.rules.rule import Drift
     from tequio.tables.rules.schema import Schema
@@ -148,6 +149,8 @@ def load_file(
     path: Path | str, *, part: str = "", limits: Limits = SPARING, keeps_inner: bool = False
 ) -> Iterator[loading.Loaded]:
     """Hold the table of a file or a package as text (see `load_table`), and check nothing. Raises Unreadable."""
+    from tequio.tables import loading
+
     package = _find_package(Path(path), part, limits)
     with TemporaryDirectory(prefix="tequio-data-") as folder:
         source = _open_part(Path(path), part, package, Path(folder), limits)
@@ -158,7 +161,12 @@ def load_file(
 @contextmanager
 def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> Iterator[Held]:
     name = package.choose_table(part) if package else ""
-    with TemporaryDirectory(prefix="tequio-data-") as folder:
+    with (
+        TemporaryDirectory(prefix="tequio-data-") as folder,
+        engine.connect_early(scratch=Path(folder, "early"), limits=terms.limits) as early,
+    ):
+        from tequio.tables import loading
+
         scratch = Path(folder)
         if package and terms.schema is None:
             from tequio.tables.packages.terms import read_rules
@@ -167,9 +175,9 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
             terms = replace(terms, schema=schema, catalogues={**lists, **(terms.catalogues or {})})
         source = _open_part(path, part, package, scratch, terms.limits)
         with (
-            _import_beside(),
+            _import_beside(source),
             loading.load_table(
-                source, scratch=scratch, limits=terms.limits, totals=terms.totals, defers_totals=True
+                source, scratch=scratch, limits=terms.limits, totals=terms.totals, defers_totals=True, early=early
             ) as table,
         ):
             found = _assess_table(table, terms)
@@ -178,10 +186,13 @@ def _hold_part(path: Path, part: str, package: Package | None, terms: Terms) -> 
 
 
 @contextmanager
-def _import_beside() -> Iterator[None]:
+def _import_beside(source: Source) -> Iterator[None]:
     """Import what judges a table while DuckDB reads it, which needs no Python."""
     with ThreadPoolExecutor(1) as beside:
-        beside.submit(__import__, "tequio.tables.assessment")
+        if counting := getattr(source, "scan", None):  # two threads of Python only hinder each other
+            beside.submit(counting.exception)
+        for module in ("assessment", "totals.finder", "totals.grand"):
+            beside.submit(__import__, f"tequio.tables.{module}")
         yield
 
 
@@ -201,6 +212,8 @@ def _assess_table(table: loading.Loaded, terms: Terms) -> Assessment:
 
 def _open_part(path: Path, part: str, package: Package | None, scratch: Path, limits: Limits) -> Source:
     if package is None:
+        from tequio.tables.reading.opening import open_table
+
         return open_table(path, scratch=scratch, part=part, limits=limits)
     from tequio.tables.packages.resource import open_resource
 

@@ -5,6 +5,7 @@ from __future__ import annotations
 import errno
 import os
 from collections.abc import Iterable, Iterator
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import contextmanager
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -16,6 +17,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
 
 Readable = Path | duckdb.DuckDBPyConnection
+Early = Future[duckdb.DuckDBPyConnection]
 MEMORY = ":memory:"
 _BLOCK, _LEAST_BLOCK = 262_144, 16_384  # bytes: the largest that DuckDB knows, and the smallest
 _VECTOR, _GROUP = 2_048, 122_880  # rows that it handles at once, and that it stores together
@@ -27,13 +29,44 @@ _WIDE = 256  # columns beyond which one thread works: each holds some rows of ev
 
 @contextmanager
 def open_database(
-    database: Path | str = MEMORY, *, scratch: Path, limits: Limits = DEFAULT, read_only: bool = False, width: int = 1
+    database: Path | str = MEMORY,
+    *,
+    scratch: Path,
+    limits: Limits = DEFAULT,
+    read_only: bool = False,
+    width: int = 1,
+    early: Early | None = None,
 ) -> Iterator[duckdb.DuckDBPyConnection]:
     """Open a database for as long as the block lasts; what does not fit in memory goes to a scratch folder.
 
     `width` is how many columns its table has. Raises Unreadable where memory or the disk do not suffice.
     """
     scratch.mkdir(parents=True, exist_ok=True)
+    connection = early.result() if early and width <= _NARROW else _connect(database, scratch, limits, read_only, width)
+    try:
+        yield connection
+    except duckdb.Error as error:
+        if refusal := _refuse_for_room(error, limits):
+            raise refusal from error
+        raise
+    finally:
+        connection.close()
+
+
+@contextmanager
+def connect_early(*, scratch: Path, limits: Limits) -> Iterator[Early]:
+    """Begin to open a database in memory beside the block. `open_database` takes it, unless its table is wide."""
+    with ThreadPoolExecutor(1) as beside:
+        early = beside.submit(_connect, MEMORY, scratch, limits, False, 1)
+        try:
+            yield early
+        finally:
+            early.result().close()
+
+
+def _connect(
+    database: Path | str, scratch: Path, limits: Limits, read_only: bool, width: int
+) -> duckdb.DuckDBPyConnection:
     connection = duckdb.connect(
         str(database),
         read_only=read_only,
@@ -47,15 +80,8 @@ def open_database(
             "allow_community_extensions": False,
         },
     )
-    try:
-        connection.execute("SET enable_progress_bar = false")  # it would write on stdout
-        yield connection
-    except duckdb.Error as error:
-        if refusal := _refuse_for_room(error, limits):
-            raise refusal from error
-        raise
-    finally:
-        connection.close()
+    connection.execute("SET enable_progress_bar = false")  # it would write on stdout
+    return connection
 
 
 @contextmanager

@@ -30,10 +30,12 @@ _COLUMN = 400_000  # bytes that a statement over all columns needs for each
 
 
 @contextmanager
-def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Iterator[duckdb.DuckDBPyConnection]:
+def hold_table(
+    *, size: int, width: int, scratch: Path, limits: Limits, early: engine.Early | None = None
+) -> Iterator[duckdb.DuckDBPyConnection]:
     """Open an empty database for a file of so many bytes and columns, for as long as the block lasts."""
     if limits.held is None:
-        with engine.open_database(scratch=scratch, limits=limits, width=width) as connection:
+        with engine.open_database(scratch=scratch, limits=limits, width=width, early=early) as connection:
             yield connection
         return
     fits = size * _GROWTH <= limits.held
@@ -41,7 +43,7 @@ def hold_table(*, size: int, width: int, scratch: Path, limits: Limits) -> Itera
     scratch.mkdir(parents=True, exist_ok=True)
     with (
         TemporaryDirectory(dir=scratch) as folder,
-        engine.open_database(scratch=Path(folder), limits=limits, width=width) as connection,
+        engine.open_database(scratch=Path(folder), limits=limits, width=width, early=early) as connection,
     ):
         path = engine.quote_text(f"{folder}/held.duckdb")
         connection.execute(

@@ -57,13 +57,13 @@ class Loaded:
     origins: Origins | None = None  # of a table that is made of several sheets
     about: Mapping[str, str] | None = None  # of a transparency format: what its head says,
     texts: Collection[str] = ()  # and the columns that it declares as text
-    pending: Callable[[], None] | None = None  # the search for totals, where it was put off
+    pending: Callable[[Mapping[str, str] | None], None] | None = None  # the search for totals, where it was put off
 
-    def find_totals(self) -> None:
-        """Search for totals now, if that was put off: `totals` and `findings` are whole afterwards."""
+    def find_totals(self, few: Mapping[str, str] | None = None) -> None:
+        """Search for totals now, if that was put off. `few` names the tables of some columns' different cells."""
         if search := self.pending:
             self.pending = None
-            search()
+            search(few)
 
     def number(self, rowid: int) -> int:
         """Return which row of the file a row of the table is."""
@@ -107,6 +107,7 @@ def load_table(
     keeps_inner: bool = False,
     totals: Totals = Totals.MARKED,
     defers_totals: bool = False,
+    early: engine.Early | None = None,
 ) -> Iterator[Loaded]:
     """Hold a file as a table for as long as the block lasts: in memory, and in a scratch folder where it is larger.
 
@@ -117,7 +118,8 @@ def load_table(
     size = (
         source.text.stat().st_size if isinstance(source, Delimited) else rows.size if isinstance(rows, Written) else 0
     )
-    with hold_table(size=size, width=len(source.header), scratch=scratch / "spill", limits=limits) as connection:
+    width = len(source.header)
+    with hold_table(size=size, width=width, scratch=scratch / "spill", limits=limits, early=early) as connection:
         if isinstance(source, Sheet):
             read = _load_rows(connection, source.rows, None, name_columns(source.header)[0], scratch)
             if margins := source.margins:
@@ -186,9 +188,9 @@ def _take_out(read: _Read, held: Held, header: Sequence[str], margins: Margins, 
     return findings
 
 
-def _take_totals(made: Loaded, held: Held, choice: Totals, place: int) -> None:
+def _take_totals(made: Loaded, held: Held, choice: Totals, place: int, few: Mapping[str, str] | None) -> None:
     is_stacked = any(one.code == "sheets-joined" for one in made.findings)  # each was compared with its own total
-    ids, made.findings[place:place] = held.find_totals(choice, made.totals, None if is_stacked else made.findings)
+    ids, made.findings[place:place] = held.find_totals(choice, made.totals, None if is_stacked else made.findings, few)
     if ids and choice is Totals.ASIDE:
         made.rows -= held.move_aside(f"rowid IN (SELECT {engine.list_numbers(ids)})")
     made.totals = () if choice else ids
@@ -344,7 +346,10 @@ def _take_spaces(read: _Read) -> None:
 
 def _take_blank(made: Loaded, is_empty: str) -> list[int]:
     """Take the rows out of the table in which every cell is empty by some condition, and return their numbers."""
-    is_blank = " AND ".join(is_empty.format(engine.quote_name(column)) for column in made.columns)
+    empty = [is_empty.format(engine.quote_name(column)) for column in made.columns]
+    if not made.connection.execute(f"SELECT 1 FROM data WHERE {empty[0]} LIMIT 1").fetchall():
+        return []
+    is_blank = " AND ".join(empty)
     ids = [row for (row,) in made.connection.execute(f"SELECT rowid FROM data WHERE {is_blank} ORDER BY 1").fetchall()]
     if ids:
         made.connection.execute(f"DELETE FROM data WHERE {is_blank}")

@@ -10,15 +10,16 @@ from tequio.tables.kinds.reading import MOST_DIGITS, SHORTENED, WRAPPED, Kind, O
 from tequio.tables.kinds.signs import MILLIONS, one_unit, spell_amount, split_number
 from tequio.tables.kinds.unseen import tidy_cell
 from tequio.tables.kinds.words import MONTHS, WEEKDAYS, fold_text
+from tequio.tables.patterns import compile_lazily
 
 Value = str | int | Decimal | date | datetime | bool | None
 
 _SIGNS = re.compile(r"\$|€|%|\b(?:mxn|m\.?n\.?|usd|pesos)(?=\W|\d|\Z)|\s", re.IGNORECASE)
 _BARE = re.compile(r"[-+]?(?:\d+(?:\.\d*)?|\.\d+)")
-_MILLIONS = re.compile(rf"[{MILLIONS}](?=[0-9]{{3}},[0-9]{{3}}\Z)")
+_MILLIONS = compile_lazily(rf"[{MILLIONS}](?=[0-9]{{3}},[0-9]{{3}}\Z)")
 _POWER = re.compile(r"[eE]([-+]?)[0-9]{1,3}\Z")
 PIVOT = 50  # years of two digits from here on are of the last century
-_CLOCK = re.compile(
+_CLOCK = compile_lazily(
     r"(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,](?P<fraction>\d+))?)?"
     r"(?: ?(?P<half>[ap])\.? ?m\.?)?"
     r"(?: ?(?:h|hrs?|horas?)\.?)?"

@@ -75,6 +75,7 @@ MISSING = frozenset(
     }
 )
 _ABBREVIATED = re.compile(r"(?:n[ ./]{0,3}[ad]|s[ ./]{0,3}d|n ?[./] ?e|s ?/ ?[if]) ?\.?")  # “N. D.”, “S / D”
+_BEGINNINGS = {one[:2] for one in MISSING}  # few other words have them
 NULL = "\\N"  # as MySQL and PostgreSQL export it: never a word of anybody's
 # Words that say the same. Those of _ANSWERS also say why there is no value, which an empty cell does not.
 _SAME = {
@@ -132,6 +133,8 @@ def fold_text(text: str) -> str:
 
 def is_missing(text: str) -> bool:
     """Tell whether a cell says that there is no value; also as a program writes it: SIN_DATO, (ND), [null]."""
+    if text[:2].isalpha() and text[:2].isascii() and text[:2].lower() not in _BEGINNINGS:
+        return False
     said = fold_text(text)
     if not said or said in MISSING or said.strip("()[]").replace("_", " ") in MISSING:
         return True

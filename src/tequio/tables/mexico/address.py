@@ -10,6 +10,8 @@ from __future__ import annotations
 
 import re
 
+from tequio.tables.patterns import compile_lazily
+
 HEADER = (
     r"\b(domicilios?|direccion(es)? (particular|fiscal|postal|completa|del?)|calle( y numero)?|ubicacion|vialidad"
     r"|residencia|address)\b|^direccion(es)?$"
@@ -48,7 +50,7 @@ _MARKED = re.compile(_MARK + r" *[0-9]")
 _YEAR = re.compile(r"(?<![#0-9])(?<![.°º] )\b(?:19|20)[0-9]{2}$")
 _ROAD = re.compile(r"\b(?:[Kk]m|KM|[Kk]il[óo]metro|[Tt]ramo|[Cc]arretera)\b")
 _UNIT = re.compile(r"^(?:Direcci[óo]n|Secretar[íi]a|Subdirecci[óo]n|Coordinaci[óo]n|Unidad|[ÁA]rea)\b", re.IGNORECASE)
-_NOT_A_HOUSE = re.compile(
+_NOT_A_HOUSE = compile_lazily(
     r"\b(?:calle|avenida|av\.?|andador|privada|cerrada|circuito|camino|lote|manzana|mz|piso|planta|local|secci[óo]n"
     r"|distrito|zona|etapa|sector|c\.?p\.?|postal|km|a[ñn]o|de|del|tel\.?),? +[0-9]+[A-Za-z]?$| de [A-Z]$",
     re.IGNORECASE,

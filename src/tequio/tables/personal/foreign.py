@@ -1,7 +1,7 @@
 """The keys of persons in other countries that write Spanish, and which of the same shape are a company's.
 
 Check digits are python-stdnum's; for Guatemala and Uruguay, which it lacks, the calculation on which public validators
-agree.
+agree. Spain's letter is one remainder, and not worth importing it for.
 
 12.345.678-5 · 12345678Z · X1234567L · 20-12345678-6 · 1234 56789 0101 · 1.234.567-2
 """
@@ -65,6 +65,8 @@ HINT = (
 )
 
 _FIRST_COMPANY = 50_000_000  # of Chile's RUT
+_DNI_LETTERS = "TRWAGMYFPDXBNJZSQVHLCKE"
+_NIE = dict(zip("XYZKLM", "012000", strict=True))  # the digit that a first letter stands for
 
 
 def is_told(text: str) -> bool:
@@ -97,7 +99,8 @@ def is_company_rut(text: str) -> bool:
 
 def is_nif(key: str) -> bool:
     """Tell whether the letter of a Spanish DNI, NIE or NIF of a person is right. A company's begins otherwise."""
-    return bool(find_number("es", "nif").is_valid(key.zfill(9) if key[0].isdecimal() else key))
+    number = (_NIE.get(key[0], key[0]) + key[1:-1]) if len(key) == 9 or key[0].isdecimal() else ""
+    return number.isdecimal() and len(number) <= 8 and key[-1] == _DNI_LETTERS[int(number) % 23]
 
 
 def is_cuil(key: str) -> bool:

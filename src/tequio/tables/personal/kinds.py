@@ -8,6 +8,7 @@ from dataclasses import dataclass
 
 from tequio.tables.mexico import address, clabe, curp, ine, names, rfc, telephone
 from tequio.tables.mexico.shape import whole
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.personal import birth, email, foreign
 from tequio.tables.personal.suspicion import Verdict
 
@@ -22,7 +23,7 @@ COUNTING_HEADER = re.compile(
     r"\b(folios?|expedientes?|oficios?|contratos?|facturas?|montos?|importes?|costos?|precios?|total(es)?|fechas?|id"
     r"|claves?|cves?|codigos?|solicitud(es)?|registros?|consecutivos?|hora|horario|periodo|presupuesto|saldo|poliza)\b"
 )
-_NO_NAME = re.compile(
+_NO_NAME = compile_lazily(
     r"[-.x ]+|[ns][. ]?[adn]\.?|(?:no|sin|ver|v[eé]ase|dato|informaci[oó]n|persona) .*|no|s[ií]|true|false|null"
     r"|nan|none|nota|(?:ningun|reservad|testad|an[oó]nim|desconocid)[oa]|confidencial|vacante|pendiente",
     re.IGNORECASE,

@@ -201,11 +201,22 @@ def _extract(
 
     Of each column come the first `most`, and those as one that differ in nothing that their verdict depends on.
     """
+    cells, pattern = f"FROM {_SIFTED} WHERE ({where})", quote_text(shape)
+    if not connection.execute(f"SELECT 1 {cells} AND regexp_matches(text, {pattern}) LIMIT 1").fetchall():
+        return {}  # as with most hints, and sooner planned than the search
+    alike, places = ", ".join(map(quote_text, kind.alike or ())), ""
+    if alike:  # thousands of cells that hold nothing else are a handful
+        text = f"CASE WHEN regexp_full_match(text, {pattern}) THEN regexp_replace(text, {alike}) ELSE text END"
+        cells = (
+            f"FROM (SELECT at_, {text} AS text, sum(times) AS times, min(place) AS place, "
+            f"min(place, {MOST_ROWS}) AS places {cells} GROUP BY 1, 2)"
+        )
+        places = ", flatten(list(places)) AS places"
     # Through `unnest`, or the filter would be pushed down and search each cell once more.
-    search = f"unnest([regexp_extract_all(text, {quote_text(shape)})])"
+    search = f"unnest([regexp_extract_all(text, {pattern})])"
     asked = (
-        "SELECT at_, found, sum(times)::BIGINT AS cells, min(place) AS place, bool_and(found[1] = text) AS bare "
-        f"FROM (SELECT *, {search} AS found FROM {_SIFTED} WHERE {where}) WHERE len(found) > 0 GROUP BY at_, found"
+        "SELECT at_, found, sum(times)::BIGINT AS cells, min(place) AS place, bool_and(found[1] = text) AS bare"
+        f"{places} FROM (SELECT *, {search} AS found {cells}) WHERE len(found) > 0 GROUP BY at_, found"
     )
     order, all_ = "bare, place, found[1]", "0"
     if most is not None:
@@ -214,16 +225,16 @@ def _extract(
             f"QUALIFY row_number() OVER (PARTITION BY at_ ORDER BY {order}) <= {max(1, int(most))}"
         )
         all_ = "all_"
-    if kind.alike:
-        plain = f"list_transform(found, lambda one: regexp_replace(one, {', '.join(map(quote_text, kind.alike))}))"
+    if alike:
+        plain = f"list_transform(found, lambda one: regexp_replace(one, {alike}))"
         asked = (
             f"SELECT at_, any_value({all_}), {plain}, sum(cells)::BIGINT, min(place), bare, "
-            f"min(place, {MOST_ROWS})[2:] FROM ({asked}) GROUP BY 1, 3, 6 ORDER BY 1, 6, 5, 3"
+            f"list_sort(flatten(list(places)))[2:{MOST_ROWS}] FROM ({asked}) GROUP BY 1, 3, 6 ORDER BY 1, 6, 5, 3"
         )
     else:
         asked = f"SELECT at_, {all_}, found, cells, place, bare FROM ({asked}) ORDER BY at_, {order}"
     found = {}
-    for (at, cells), rows in groupby(connection.execute(asked).fetchall(), key=itemgetter(0, 1)):
+    for (at, count), rows in groupby(connection.execute(asked).fetchall(), key=itemgetter(0, 1)):
         taken = [Candidate(*row[2:]) for row in rows]
-        found[at] = Candidates(kind, taken, cells and cells - sum(one.cells for one in taken))
+        found[at] = Candidates(kind, taken, count and count - sum(one.cells for one in taken))
     return found

@@ -10,11 +10,11 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from enum import StrEnum
 from functools import cache
-from statistics import median
 
 from tequio.tables.mexico import inegi
 from tequio.tables.mexico.areas import find_state_key, read_territory
 from tequio.tables.mexico.shape import words
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.personal import kinds
 from tequio.tables.personal.setting import Noun, read_noun
 
@@ -92,7 +92,7 @@ _SEXES = r"hombres?|mujer(es)?( trans)?|masc(ulino)?|fem(enin[oa])?|varon|nin[oa
 _SETTLEMENT = r"(col|colonia|barrio|fracc|fraccionamiento|ejido|ampliacion|unidad habitacional|rancho|calle|av) .+"
 _TOWN = r"(san|santa|santo|villas?|lomas?|valle|jardines|el|la|los|las)( [a-z]+){1,3}|centro"
 _MONTH = r"(ene|jan|feb|mar|a[bp]r|may|jun|jul|a[gu][og]|se[pt]|oct|nov|d[ie]c)[a-z]*\.?"
-_DAY = re.compile(
+_DAY = compile_lazily(
     r"(?:(?P<y>[12][0-9]{3})[/.-][01]?[0-9][/.-](?P<d>[0-3]?[0-9])|(?:19|20)[0-9]{2}[01][0-9](?P<e>[0-3][0-9])"
     rf"|(?P<f>[0-3]?[0-9])(?:[/.-][0-3]?[0-9][/.-]|(?: de |[ /.-]){_MONTH}(?: del? |[ /.-]))"
     r"(?P<z>[0-9]{4}|[0-9]{2}))(?:[t ].*)?",
@@ -197,7 +197,7 @@ def _read_age(plain: str, cells: Sequence[str]) -> Trait | None:
 
 def _are_ages(cells: Sequence[str]) -> bool:
     """Tell ages from counts, which are mostly small, from days, and from the numbers of rows."""
-    ages = [int(found[1]) for one in cells if (found := _WHOLE_AGE.fullmatch(one)) and int(found[1]) <= _OLDEST]
+    ages = sorted(int(found[1]) for one in cells if (found := _WHOLE_AGE.fullmatch(one)) and int(found[1]) <= _OLDEST)
     different = set(ages)
     if len(ages) < 0.95 * len(cells) or len(different) < _LEAST_AGES:
         return False
@@ -206,7 +206,7 @@ def _are_ages(cells: Sequence[str]) -> bool:
     return (
         not is_serial
         and not are_days
-        and 12 <= median(ages) <= 80
+        and 12 <= (ages[len(ages) // 2] + ages[~(len(ages) // 2)]) / 2 <= 80
         and sum(one <= 2 for one in ages) <= 0.15 * len(ages)
     )
 

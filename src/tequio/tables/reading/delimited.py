@@ -23,6 +23,7 @@ from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Example, Finding, note, warning
 from tequio.tables.limits import Limits, Unreadable
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading import fixed, layout
 from tequio.tables.reading.cells import Cells, text_of, where_filled
 from tequio.tables.reading.counting import Counter
@@ -37,7 +38,7 @@ _FOREIGN_LINES = 20_000  # looked at to choose an encoding
 _OPEN_QUOTE = 1_000  # lines in one record beyond which its quote was never meant to open
 _MOST_PLACES = 100
 _MOST_ROWS = 0.8  # of them must be wider than their header, for it to lack names
-_COUNTING = re.compile(
+_COUNTING = compile_lazily(
     r"(?:id|folio|n[oº°]?|nro|n[uú]m|n[uú]mero|clave|cve|c[oó]d|consecutivo|orden|[ií]ndice|c[oó]digo)(?![a-z])|.*_id$|#",
     re.I,
 )
@@ -139,12 +140,14 @@ def _convert(path: Path, encoding: Encoding, skipped: int, scratch: Path, limits
 
 
 def _open_text(path: Path, text: Path, encoding: Encoding, skipped: int, head: bytes, limits: Limits) -> Delimited:
-    sample = _whole_lines(head[skipped:]).decode("utf-8", "replace")
+    lines = _whole_lines(head[skipped:])
+    sample = lines.decode("utf-8", "replace")
     dialect = detect(sample)
     counter = Counter(dialect.delimiter.encode(), skipped=skipped, is_plain=dialect.is_plain)
     csv.field_size_limit(limits.most_line)
     # By the careful reader, which takes no other record for the header than this one.
-    first = [cells for _number, cells in islice(_Careful(io.StringIO(sample, newline=""), dialect), layout.SAMPLE)]
+    careful = _Careful(io.TextIOWrapper(io.BytesIO(lines), "utf-8", "replace", newline=""), dialect)
+    first = [cells for _number, cells in islice(careful, layout.SAMPLE)]
     widest = max(map(len, first), default=0)
     if widest > limits.most_columns:
         says = _(
@@ -176,7 +179,7 @@ def _open_text(path: Path, text: Path, encoding: Encoding, skipped: int, head: b
         skipped=skipped,
         layout=found,
         header=header,
-        is_odd_above=not _is_utf8(_whole_lines(head[skipped:]))
+        is_odd_above=("\ufffd" in sample and not _is_utf8(lines))
         or any("\n" in (cell or "") for cells in first[: found.first_data] for cell in cells),
         scan=scan,
         limits=limits,

@@ -53,7 +53,7 @@ def detect_mark(head: bytes) -> Encoding | None:
             while head.startswith(mark, times * len(mark)):
                 times += 1
             return Encoding(name, mark * times)
-    if len(head) >= 8:
+    if len(head) >= 8 and b"\0" in head:
         even, odd = head[0::2].count(0) / len(head[0::2]), head[1::2].count(0) / len(head[1::2])
         if max(even, odd) > 0.7 and min(even, odd) < 0.1:
             return Encoding("utf-16-be" if even > odd else "utf-16-le")

@@ -22,6 +22,7 @@ from itertools import pairwise
 
 from tequio.kit.tongue import Says, ngettext
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, Severity
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 from tequio.tables.reading.likeness import TYPED, is_filler, row_text, usual_kinds
 from tequio.tables.reading.sheet import Row
@@ -35,7 +36,7 @@ TOTAL = re.compile(
     r"(?:\s+(?:general(?:es)?|global|nacional|estatal|municipal|anual|final|acumulado|total))?(?:\s*(?:\*+|\d/))?\s*[:.=]?",
     re.IGNORECASE,
 )
-_FOOTER = re.compile(
+_FOOTER = compile_lazily(
     r"(?:fuentes?|notas?|sources?|notes?|elaboraci[oó]n|responsable|observaci[oó]n(?:es)?|actualizaci[oó]n|corte|"
     r"actualizad[oa]s?|consultad[oa]s?|incluye|excluye)(?:\s+(?:de\s+(?:los\s+)?(?:datos|informaci[oó]n)|\d+))?"
     r"\s*(?::|\.-|\.\s)|(?:fuentes?|notas?)(?:\s+\d{1,2})?$"
@@ -47,7 +48,7 @@ _FOOTER = re.compile(
     re.IGNORECASE,
 )
 # These say it only where they stand alone in their row.
-_FOOTNOTE = re.compile(
+_FOOTNOTE = compile_lazily(
     r"\*|\d{1,2}/\s|\([\da-z]{1,2}\)\s|[a-z]/\s|[¹²³⁴⁵⁶⁷⁸⁹©]|Fuentes?\s+[A-Z]{3,}\b|\(?\d+ (?:rows?|filas?)\b"
 )
 _CALL = re.compile(r"(?:[a-zA-Z]|\d{1,2})/|/(?:[a-z]|\d{1,2})|\*{1,3}|[¹²³⁴⁵⁶⁷⁸⁹]/?")  # of a note, in a cell of its own

@@ -5,10 +5,11 @@ from __future__ import annotations
 import re
 from collections.abc import Sequence
 
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 from tequio.tables.reading.likeness import TYPED, column_of, is_filler, named_columns, recurring_columns, usual_kinds
 
-_UNIT = re.compile(
+_UNIT = compile_lazily(
     r"\(\D.*\)|\[.+\]|[$%€#°]\S{0,4}|[dmay]{1,4}[-/. ][dmay]{1,4}(?:[-/. ][dmay]{1,4})?(?: hh.*)?|aaaa|yyyy|hh:mm\S*|"
     r"(?:en )?(?:(?:miles|millones|cientos)(?: de .+)?|(?:pesos|d[oó]lares|euros|soles|quetzales)(?: .+)?|porcentajes?|"
     r"por ciento|personas|habitantes|unidades|piezas|a[ñn]os|meses|d[ií]as|horas|minutos|toneladas|hect[aá]reas|"

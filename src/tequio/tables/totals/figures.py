@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import re
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass
 from itertools import pairwise
 from typing import Any
@@ -33,12 +33,16 @@ _DECIMAL = re.compile(r"\.(?:[0-9]{1,2}|[0-9]{4,})\D*$")
 
 @dataclass(frozen=True, eq=False)
 class Label:
-    """A column that names rows. `called` is its heading in plain words, `seen` some of its cells."""
+    """A column that names rows. `called` is its heading in plain words, `seen` some of its cells.
+
+    `source` is the smallest table that has all its different cells.
+    """
 
     cell: str
     called: str
     seen: Sequence[str]
     has_gaps: bool
+    source: str = "data"
 
 
 @dataclass(frozen=True)
@@ -70,9 +74,13 @@ def select_rest(found: Collection[int]) -> str:
 
 
 def read_figures(
-    connection: duckdb.DuckDBPyConnection, columns: Sequence[str], last: int, most: int = _AMOUNTS
+    connection: duckdb.DuckDBPyConnection,
+    columns: Sequence[str],
+    last: int,
+    most: int = _AMOUNTS,
+    few: Mapping[str, str] | None = None,
 ) -> Figures:
-    """Tell amounts from names by some rows, from the first to the last."""
+    """Tell amounts from names by some rows, from the first to the last; `few` names tables of different cells."""
     columns = columns[:_WIDEST]
     cells = ", ".join(f"left({quote_name(one)}, {LONGEST})" for one in columns)
     starts = [(last - _SEEN) * place // (_PLACES - 1) for place in range(_PLACES)] if last > _SEEN * _PLACES else []
@@ -87,10 +95,9 @@ def read_figures(
         numbers = [one for one in different if kind_of(one) in ("number", "year")]
         names = sum(not is_filler(one) for one in {*different} - {*numbers})
         is_first = names > 1 and not labels and not amounts and all(map(str.isdecimal, numbers))  # keys among names
-        if not numbers or len(numbers) < 2 * names or is_first:
-            labels += [Label(quote_name(name), called, seen, None in column)] if seen else []
-        elif name in steps or _is_key(called, seen, numbers):
-            labels.append(Label(quote_name(name), called, seen, None in column))
+        if not numbers or len(numbers) < 2 * names or is_first or name in steps or _is_key(called, seen, numbers):
+            source = (few or {}).get(name, "data")
+            labels += [Label(quote_name(name), called, seen, None in column, source)] if seen else []
         elif not _NO_AMOUNT.match(called):
             is_rate = "%" in name + numbers[0] or bool(_RATE.search(called))
             amount = Amount(_read_amount(quote_name(name), numbers), is_rate, name)

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import re
 import sys
-from collections.abc import Callable, Collection, Sequence
+from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import replace
 from functools import lru_cache, partial
 from itertools import batched
@@ -41,13 +41,17 @@ _ROUNDS = 3  # a total above may head subtotals below
 
 
 def find_totals(
-    connection: duckdb.DuckDBPyConnection, columns: Sequence[str], last: int, known: Collection[int] = ()
+    connection: duckdb.DuckDBPyConnection,
+    columns: Sequence[str],
+    last: int,
+    known: Collection[int] = (),
+    few: Mapping[str, str] | None = None,
 ) -> tuple[list[int], list[int]]:
     """Return the rowids of the totals of the table `data`, and of the rows that may be; none is above `last`.
 
     Where some remain but no row stands out, the second list has only the total that the other rows exceed.
     """
-    table = read_figures(connection, columns, last)
+    table = read_figures(connection, columns, last, few=few)
     if not table.amounts:
         return sorted(known), []
     called = unproved.read_called(table)

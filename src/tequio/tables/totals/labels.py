@@ -47,7 +47,8 @@ def _find_unseen(table: Figures, column: Label) -> list[str]:
 
 def _select_different(column: Label, where: str) -> str:
     """Return the query of a column's different cells, as `said`. Behind DISTINCT, DuckDB would test every row."""
-    return f"SELECT said FROM (SELECT max({column.cell}) AS said FROM data GROUP BY {column.cell}) WHERE {where}"
+    cells = f"SELECT max({column.cell}) AS said FROM {column.source} GROUP BY {column.cell}"
+    return f"SELECT said FROM ({cells}) WHERE {where}"
 
 
 def find_by_label(table: Figures, column: Label, label: str, found: Collection[int]) -> set[int]:

@@ -7,6 +7,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Mapping, Sequence
 
 from tequio.tables.engine import quote_text
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.totals import words
 from tequio.tables.totals.blocks import Line
 from tequio.tables.totals.figures import Figures, Label, select_rest
@@ -21,13 +22,13 @@ _EXCESS = 1.05  # times a total, beyond what rounding and slips explain
 _SIGNS = ("otal", "OTAL", "uma", "UMA", "=")
 _OF_COUNTRY = ("acional", "ACIONAL", "exican", "EXICAN")
 _NUMERAL = r"(?:(?:[ivx]+|[a-z]|[a-z]?[0-9][0-9.]*)[.)-]+ ?|[0-9]+ )?\W*"
-_FORMULA = re.compile(r"\s*(\w{1,4})[.)].*\(\s*\1\s*=\s*\w{1,4}(?:\s*\+\s*\w{1,4})+[\s+.…]*\).{0,6}", re.DOTALL)
-_PLAIN = re.compile(rf"{_NUMERAL}(?:{words.SURE}|{words.PLAIN}|sub[ -]?total.*)")
-_BEGINS = re.compile(rf"{_NUMERAL}(?:(?:gran )?total(?:es)?|sumas?)\b[^/*]*")
+_FORMULA = compile_lazily(r"\s*(\w{1,4})[.)].*\(\s*\1\s*=\s*\w{1,4}(?:\s*\+\s*\w{1,4})+[\s+.…]*\).{0,6}", re.DOTALL)
+_PLAIN = compile_lazily(rf"{_NUMERAL}(?:{words.SURE}|{words.PLAIN}|sub[ -]?total.*)")
+_BEGINS = compile_lazily(rf"{_NUMERAL}(?:(?:gran )?total(?:es)?|sumas?)\b[^/*]*")
 _ENDS = re.compile(r"(?:\S+ ){1,4}\(?(?:sub)?total(?:es)?\)?")
 _GRAND = re.compile(rf"{words.COUNTRY}|nacional|estatal|(?:total(?:es)?|sumas?) (?:gral|general|global|anual|final)\w*")
 _OF_ACCOUNTS = re.compile(r"\b(?:egreso|ingreso|gasto|ramo|fondo|capitulo|activo|pasivo|presupuesto|autorizado)s?\b")
-_OTHER = re.compile(
+_OTHER = compile_lazily(
     r"total ?(?:play|energies|gas)\b|\bs\.? ?(?:a\b|de r)|suma (?:asegurada|de hidalgo)"
     r"|(?:incapacidad|invalidez|perdida|clausura|suspension|reserva|inexistencia|entrega|pago)\b.* total$"
 )
@@ -47,7 +48,7 @@ def read_called(table: Figures) -> Called:
         is_whole = divides(one) or is_of_places(one)
         signs = _SIGNS[: 2 if is_long else None] + _OF_COUNTRY * is_whole
         has = " OR ".join(f"contains(said, '{sign}')" for sign in signs)
-        asked = f"SELECT DISTINCT said FROM (SELECT {one.cell} AS said FROM data) WHERE {has} LIMIT {_MOST}"
+        asked = f"SELECT DISTINCT said FROM (SELECT {one.cell} AS said FROM {one.source}) WHERE {has} LIMIT {_MOST}"
         if said := [text for (text,) in table.ask(asked) if _is_called(text, is_whole)]:
             where = f"{one.cell} IN ({', '.join(map(quote_text, said))})"
             called[one] = dict(table.ask(f"SELECT rowid, {one.cell} FROM data WHERE {where}"))

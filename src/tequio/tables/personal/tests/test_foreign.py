@@ -3,8 +3,12 @@
 from __future__ import annotations
 
 import pytest
+from hypothesis import given
+from hypothesis import strategies as st
+from stdnum.es import nif
 
 from tequio.tables.personal.findings import findings
+from tequio.tables.personal.foreign import is_nif
 from tequio.tables.personal.scan import scan
 from tequio.tables.personal.tests.made_up import table
 
@@ -77,3 +81,10 @@ def test_persons_among_companies_are_told_apart_by_the_name_of_their_key() -> No
         "Column “rut”: 1 cell holds the RUT of a person.",
         "Column “rut”: 1 cell holds the RUT of a company. It is not personal data.",
     ]
+
+
+@given(st.from_regex(r"[0-9]{7,8}|[XYZKLM][0-9]{7}", fullmatch=True))
+def test_the_letter_of_a_spanish_key_is_that_of_stdnum(number: str) -> None:
+    keys = [number + letter for letter in "ABCDEFGHIJKLMNOPQRSTUVWXYZ"]
+
+    assert list(filter(is_nif, keys)) == [key for key in keys if nif.is_valid(key.zfill(9))] != []

@@ -82,7 +82,7 @@ def test_thousands_of_unannounced_people_are_all_counted() -> None:
     assert (one.kind, one.cells) == ("name", 64 * 192)
 
 
-@pytest.mark.parametrize(("most", "cells", "unchecked"), [(100, 17, 0), (10, 8, 10)])
+@pytest.mark.parametrize(("most", "cells", "unchecked"), [(100, 17, 0), (10, 17, 0), (4, 17, 1)])
 def test_addresses_of_one_domain_are_judged_together_and_keep_their_rows(most: int, cells: int, unchecked: int) -> None:
     mails = [f"ana.{n}@b.test" for n in range(20)]
     mails[1], mails[3], mails[4], mails[19] = "a..b@b.test", "ana@example.gob.mx", "luis@c.test", "x..@b.test"

@@ -1,0 +1,20 @@
+"""Large regular expressions that few tables need: to compile one takes a millisecond (decision 0027)."""
+
+from __future__ import annotations
+
+import re
+from typing import Any, cast
+
+
+def compile_lazily(pattern: str, flags: int = 0) -> re.Pattern[str]:
+    """Return what has the methods of `re.compile(pattern, flags)`, and is compiled when the first is asked for."""
+    return cast("re.Pattern[str]", _LazyPattern(pattern, flags))
+
+
+class _LazyPattern:
+    def __init__(self, pattern: str, flags: int) -> None:
+        self.pattern, self._flags = pattern, flags
+
+    def __getattr__(self, name: str) -> Any:
+        found = vars(self)[name] = getattr(re.compile(self.pattern, self._flags), name)
+        return found
