@@ -59,6 +59,12 @@ def test_totals_among_the_rows_are_set_aside_on_request() -> None:
     assert (Path("out.csv").read_text().count("Total"), Path("aside.csv").read_text().count("Total")) == (0, 3)
 
 
+def test_whoever_converts_totals_is_told_how_to_leave_them_out() -> None:
+    _code, _said, told = run_data("convert", reference_table("subtotal_tercera_columna.csv"), "out.csv")
+
+    assert "--without-totals leaves them out" in told
+
+
 def test_the_answer_stands_alone_on_standard_output() -> None:
     code, said, told = run_data("query", "ragged.csv", "SELECT sum(monto) AS suma FROM data")
 

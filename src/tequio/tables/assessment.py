@@ -30,6 +30,7 @@ from tequio.tables.rules.local import Local
 from tequio.tables.rules.rule import Drift, Readable, Rule, Unique
 from tequio.tables.rules.saying import finding_of
 from tequio.tables.rules.schema import Schema
+from tequio.tables.strays import find_shifts
 
 # A year or a code has no such thing as far, and more than a few far away are a second group, not strays.
 _LEAST_NUMBERS = 20
@@ -104,7 +105,9 @@ def _assess_on(
             break
     suspected = on.begin(lambda: search()(_list_values(readings, checked)) if search else [])
     profiled = profile.profile_columns(on, checked)
-    doubts = find_doubts(table, guessing, on.language(readings, checked.odd), profiled)
+    language = on.language(readings, checked.odd)
+    doubts = find_doubts(table, guessing, language, profiled)
+    doubts += find_shifts(table, language, profiled, checked.unread)
     repeated = _count_repeated(on, profiled, rules)
     table.find_totals({name: one.source for name, one in checked.few.items()})  # while the other search ends
     suspicions = suspected()

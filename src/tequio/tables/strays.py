@@ -1,14 +1,15 @@
-"""Numbers that are not what their column takes them for: codes for “no value”, and those that slid into the next.
+"""Cells that are not what their column takes them for: codes for “no value”, and those that slid into another.
 
 The profile tells where to look, so that a clean column costs no query.
 """
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 
 from tequio.kit.tongue import gettext_noop as _
+from tequio.kit.tongue import ngettext
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, warning
 from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import Kind
@@ -26,6 +27,8 @@ _CODES = frozenset(
 )
 _FAR = 3  # times the farthest of the other numbers on its side of zero
 _LEAST = 3  # cells that show what a column is like
+_USUAL, _NEARLY_ALL = 10, 0.9  # cells of a usual category, and the share of those in a column of categories
+_ALWAYS = 0.99
 _PRICES = 10_000  # below it, nines are what things cost
 
 
@@ -89,6 +92,34 @@ def find_slides(table: Loaded, language: Language, columns: Sequence[Column]) ->
             if len(spans) == 2 and spans[0][1] < spans[1][0]:
                 row = table.name_row(spans[1][0])
                 yield warning("column-slides", says, column=spans[0][2], other=spans[1][2], row=row)
+
+
+def find_shifts(
+    table: Loaded, language: Language, columns: Sequence[Column], unread: Mapping[str, Sequence[str]]
+) -> Iterator[Finding]:
+    """Say which rows have one of a column's categories among days or numbers, and something else in its place."""
+    shifted = []
+    for home in columns if unread else ():
+        usual = {text: times for text, times in home.common if times >= _USUAL}
+        if home.reading.kind is Kind.STRING and sum(usual.values()) >= _NEARLY_ALL * home.filled:
+            is_usual = f"{language.name(home.name)} IN ({', '.join(map(language.literal, usual))})"
+            is_other = f"NOT coalesce({is_usual}, {home.share < _ALWAYS})"  # empty, only where it hardly ever is
+            shifted += (
+                f"({language.name(name)} = {language.literal(text)} AND {is_other})"
+                for name, cells in unread.items()
+                for text in sorted(usual.keys() & cells)
+                if text not in language.odd.get(name, ())
+            )
+    if not shifted:
+        return
+    asked = f"SELECT count(*), min(rowid, {MOST_EXAMPLES}) FROM data WHERE {' OR '.join(shifted)}"
+    ((count, rowids),) = table.connection.execute(asked).fetchall()
+    says = ngettext(
+        "1 row seems shifted: its cells stand in other columns, so sums may lack its figures. Move them back.",
+        "%(n)s rows seem shifted: their cells stand in other columns, so sums may lack their figures. Move them back.",
+    )
+    if count:
+        yield warning("rows-shifted", says, count=count, at=[Example(table.number(one), "") for one in rowids])
 
 
 def _find_span(table: Loaded, language: Language, column: Column) -> tuple[int, int, str] | None:

@@ -57,6 +57,8 @@ def run_convert(file: Path, to: Path, part: str, terms: Terms, aside: Path | Non
     typer.echo(_("%(rows)s rows were written to %(file)s.") % said)
     if version.unread:
         typer.echo(_("Cells that could not be read as their column says, and have no value there: %(unread)s.") % said)
+    if typed.held.table.totals:
+        complain(_("The totals among the rows were written too. --without-totals leaves them out."))
     if typed.is_short and not aside:
         complain(_("The result lacks something of the file. --aside FILE lists any rows and cells left out."))
     return WARNED if typed.is_short else 0

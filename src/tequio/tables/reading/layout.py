@@ -34,6 +34,7 @@ from tequio.tables.reading.ending import TAIL, Tail, in_tens, tail, tail_finding
 from tequio.tables.reading.likeness import (
     NEAR,
     TYPED,
+    begins_series,
     column_of,
     could_name,
     is_filler,
@@ -306,6 +307,8 @@ def _is_data(row: Cells, below: Sequence[Cells]) -> bool:
         return False
     if any(kind in TYPED and kind == usual[column] for column, kind in kinds.items()):
         return not any(kind in TYPED and usual[column] == "text" for column, kind in kinds.items())
+    if any(begins_series(text_of(row[column]), column_of(below, column)) for column in kinds):
+        return True
     if named_columns(row, below):
         return False
     years = [text_of(row[column]) for column, kind in kinds.items() if kind == "year"]

@@ -46,6 +46,12 @@ def column_of(rows: Sequence[Cells], column: int) -> list[str]:
     return [text for row in rows[:NEAR] if column < len(row) and (text := text_of(row[column]))]
 
 
+def begins_series(first: str, below: Sequence[str]) -> bool:
+    """Tell whether the texts below one count on from it: “Cuadro 1”, “Cuadro 2”, “Cuadro 3”."""
+    found = re.fullmatch(r"(\D+)([0-9]{1,4})(\.?)", first)
+    return bool(found and list(below[:2]) == [f"{found[1]}{int(found[2]) + step}{found[3]}" for step in (1, 2)])
+
+
 def usual_kinds(rows: Sequence[Cells], width: int) -> list[str]:
     """Return the kind that each column has in more than half of the first rows; "" where none has."""
     found = []

@@ -134,7 +134,7 @@ class Survey:
         if is_index or _DICTIONARY.fullmatch(name) or self._describes_columns(tab, wide):
             return _ABOUT_DATA
         is_wordy = max(map(len, rows)) <= 3 and is_of_words
-        is_short = len(wide) < layout.SAMPLE / 2 or name.startswith(("indice", "index"))
+        is_short = len(wide) < layout.SAMPLE / 2 or name.startswith(("indice", "index", "contenido", "contents"))
         if is_wordy and ((is_short and _ABOUT.fullmatch(name)) or self._lists_sheets(name, rows)):
             return _ABOUT_DATA
         if len(wide) < 2:

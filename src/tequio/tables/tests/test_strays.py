@@ -47,6 +47,20 @@ def test_numbers_that_go_on_in_the_next_column_are_told(tmp_path: Path) -> None:
     assert (found.column, found.values) == ("importe", {"other": "columna_4", "row": 5})
 
 
+@pytest.mark.slow
+def test_rows_whose_cells_stand_in_other_columns_are_told(tmp_path: Path) -> None:
+    rows = [f"Obra {n},{n * 37},2024-03-{n % 28 + 1:02},{('Terminada', 'Cancelada')[n % 2]},Sur" for n in range(40)]
+    rows[5:8] = (
+        "85,2024-03-09,Terminada,Sur,",
+        "Obra,12,Cancelada,Cancelada,Sur",
+        "Obra,1,Cancelada,,Sur",
+    )
+
+    found = tell(tmp_path, "\n".join(["obra,monto,fin,estado,zona", *rows]))["rows-shifted"]
+
+    assert (found.count, [one.row for one in found.examples]) == (1, [7])
+
+
 def test_abbreviations_are_known_whatever_their_dots_and_spaces() -> None:
     assert all(map(is_missing, ["N. D.", "N.D", "n / d", "S. D.", "N. A.", "N. E."]))
     assert not any(map(is_missing, ["S. A.", "N. L.", "NE", "Sí"]))

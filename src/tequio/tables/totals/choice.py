@@ -41,9 +41,8 @@ DOUBTED = "may-be-totals"
 def tell_doubted(count: int, first: Sequence[Example]) -> Finding:
     """Say how many rows are called totals, or stand as totals do, without a sum that proves it."""
     says = ngettext(
-        "1 row may be a total, but no sum proves it. It counts as data: if it is a total, delete it in the file.",
-        "%(n)s rows may be totals, but no sum proves it. They count as data: if they are totals, delete them in the "
-        "file.",
+        "1 row may be a total. It counts as data: if it is a total, delete it in the file.",
+        "%(n)s rows may be totals. They count as data: if they are totals, delete them in the file.",
     )
     return Finding(DOUBTED, Severity.WARNING, says, count=count, examples=tuple(first))
 

@@ -24,9 +24,17 @@ def doubt_near(lines: Sequence[Line]) -> set[int]:
                 continue
             parts = zip(*(one[2] for one in order[start:at]), strict=True)
             columns = [one for one in zip(values, parts, strict=True) if one[0]]
-            if len(columns) >= _COLUMNS and _weigh_columns(columns) >= _BITS + log2(len(lines)):
+            bits = max(_weigh_columns(columns), _weigh_exact(columns) / 2) if len(columns) >= _COLUMNS else 0
+            if bits >= _BITS + log2(len(lines)):
                 found.add(rowid)
     return found
+
+
+def _weigh_exact(columns: Sequence[tuple[int, Sequence[int]]]) -> float:
+    """Return the bits of sums that are right to the last thousandth in every column; those that repeat count once."""
+    if any(abs(value - sum(parts)) > len(parts) / 2 or sum(map(bool, parts)) < 2 for value, parts in columns):
+        return 0
+    return sum({value: log2(abs(value) / gcd(value, *parts) / len(parts)) for value, parts in columns}.values())
 
 
 def _weigh_columns(columns: Sequence[tuple[int, Sequence[int]]]) -> float:

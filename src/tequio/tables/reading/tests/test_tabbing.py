@@ -53,6 +53,7 @@ BEFORE: dict[str, Rows] = {
     "Ficha": [["Título", "Costos"], ["Fuente", "Tesorería"], ["Año", 2024]],
     "Hoja2": [["Área:", "Obras"], ["Año:", 2024]],
     "Índice": [["Cuadro", "Tema"], [1, "Costos por municipio"], [2, "Costos por año"]],
+    "Contenido": [[f"Cuadro {n}", "Costos por municipio"] for n in range(1, 70)],
     "Campos": [["campo", "qué es"], ["folio", "Su número"], ["municipio", "Dónde"], ["costo", "En pesos"]],
     "Diccionario de datos": [["nombre", "tipo", "largo"], ["a", "texto", 5], ["b", "número", 8]],
 }
