@@ -181,7 +181,11 @@ def _column_findings(column: Column) -> list[Finding]:
             "Column “%(column)s”: its values are written in several ways: %(ways)s. Write all of them in one."
         )
         found.append(note("mixed-formats", says_ways, column=column.name, ways=" · ".join(column.ways[:5])))
-    for group in column.spellings[:10]:
+    if column.spellings and column.spellings[0][0] == _DOT:  # of a personal column, nothing is shown
+        says_hidden = _("Column “%(column)s”: one thing is written in several ways.")
+        count = sum(map(len, column.spellings))
+        found.append(warning("written-several-ways", says_hidden, count=count, column=column.name, ways=_DOT))
+    for group in (one for one in column.spellings[:10] if one[0] != _DOT):
         says_same = _("Column “%(column)s”: one thing is written in several ways: %(ways)s")
         ways = " · ".join(group[:5])
         said = warning("written-several-ways", says_same, count=len(group), column=column.name, ways=ways)

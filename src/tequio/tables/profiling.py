@@ -160,12 +160,12 @@ def _ways(on: Local, language: Language, column: str, step: int) -> tuple[str, .
         f"SELECT translate({cell}, '012345678', '999999999'), count(*) FROM {on.sample} "
         f"WHERE CASE WHEN {on.row} % {step} = 0 THEN {value} IS NOT NULL END GROUP BY 1 ORDER BY 1"
     )
-    # Numbers differ by their signs; days by what parts them, and by whether the year comes first.
+    # Numbers differ by their signs, but for a minus; days by what parts them, and by whether the year comes first.
     is_number = language.readings[column].kind in _NUMERIC
     times, shown = Counter[str](), dict[str, str]()
     for shape, count in shapes:
         way = _LETTERS.sub("a", shape)
-        way = _FIGURE.sub("9", way) if is_number else way.replace("9999", "Y", 1).replace("99", "9")
+        way = _FIGURE.sub("9", way.removeprefix("-")) if is_number else way.replace("9999", "Y", 1).replace("99", "9")
         times[shown.setdefault(way, shape)] += count
     return tuple(shape for shape, count in times.most_common() if count >= _SLIPS * times.total())
 

@@ -20,6 +20,7 @@ _DIALLED = re.compile(r"\+[09 ]{10,}")
 _OUTLINE = re.compile(r"9{1,4}(\.9{1,2})?")
 _DEEPER = re.compile(r"9{1,2}(\.9{1,2}){2,}\.?")
 _PERIODS = re.compile(r"(19|20)\d\d\.(0[1-9]|1[0-2])|(0?[1-9]|1[0-2])\.(19|20)\d\d")
+_SLIPS = 0.02  # of a column of codes: so few may be shorter still
 _WIDTHS = {  # of INEGI's keys
     (key, what): width
     for key in ("cve", "clave")
@@ -90,6 +91,8 @@ def _lost_zeros(digits: Written, name: Name, *, is_key: bool) -> list[Remark]:
     if not lengths:
         return []
     width = max(lengths)
+    if digits.count(shape for shape in digits.shapes if len(shape.strip()) < width - 1) <= _SLIPS * digits.count():
+        lengths &= {width - 1, width} if name.words not in _WIDTHS else lengths
     if name.words in _WIDTHS and width <= _WIDTHS[name.words]:
         width = _WIDTHS[name.words]
         is_lost = min(lengths) < width

@@ -243,7 +243,7 @@ def _read_trait(plain: str, cells: Sequence[str] | None, said: Sequence[str]) ->
         return Trait.DAY_OF_MONTH
     if re.match(r"(mes|month)\b", plain):
         return Trait.MONTH
-    if re.search(_NOT_ONE, plain):
+    if re.search(_NOT_ONE, plain) and not re.match(f"{_NEAR}|{_FAR}", plain):  # “municipio de la unidad” is a place
         return None
     if place := _read_named_place(plain, cells or ()) or _read_place(plain, cells or (), said):
         return place

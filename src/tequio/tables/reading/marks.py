@@ -23,6 +23,7 @@ HIDDEN_ROW, HIDDEN_CELL, STRUCK = "hidden-rows", "hidden-cells", "struck-cells"
 COMMENT, TEXT_BOX, PICTURE = "cell-comments", "text-boxes", "pictures"
 UNREAD_LINK, PAGE_CELL, PAGE_TEXT, AROUND = "links-not-read", "page-cells", "page-text", "around-table"
 LOOSE = 0  # the row of what is tied to the page, and to no cell
+_HEAD, _LOGOS = 3, 3  # in so many rows above the data, more pictures side by side name columns: parties' emblems
 _MOST_WAITING = 500_000
 
 _LOSSES = {
@@ -130,9 +131,11 @@ class Marks:
 
     def findings(self, header: Sequence[str]) -> Iterator[Finding]:
         """Say what the table lacks, once its rows have been read."""
+        above = Counter(row for _code, row, at in set(self.waiting) if self.first - _HEAD <= row and at in self.columns)
         while self.waiting:
             code, row, column = self.waiting.pop()
-            self._count_mark(code if self.first <= row <= self.last and column in self.columns else AROUND, row, column)
+            is_within = row <= self.last and (self.first <= row or above[row] > _LOGOS)
+            self._count_mark(code if is_within and column in self.columns else AROUND, row, column)
         for at, count in sorted((+self.hidden_values).items()):
             says = ngettext(
                 "Column “%(place)s” is hidden, and its value is read too. Delete it if it should not be seen.",

@@ -34,7 +34,7 @@ _OUTLINE = re.compile(r"\d\d?(?:\.\d\d?)?")
 _NUMBERED = r"(?:n|no|nro|num|numero)"
 _YEAR = re.compile(
     r"(?:ani?os?|anyo|year|ejercicio|periodo|ciclo|vigencia|generacion|cohorte|censo|edicion|modelo|cuenta publica)\b"
-    r"(?! (?:anterior|actual|previo|siguiente))"
+    r"(?! (?:anterior|actual|previo|siguiente)(?! (?:[yo] )?(?:en curso|actual)))"
 )
 _ALWAYS = re.compile(
     rf"(?:{_NUMBERED} (?:de )?)?(?:consecutivo|progresivo|prog|renglon|fila|expediente|capitulo|partida|ramo|seccion)"

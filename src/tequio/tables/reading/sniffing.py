@@ -12,7 +12,9 @@ from tequio.tables.limits import Unreadable
 from tequio.tables.reading import archive
 
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"  # how the files of the old Office begin
-_HEAD = 65_536
+_HEAD, _FIRST = 65_536, 512
+_CONTROL = bytes([*range(1, 9), *range(14, 32), 127])
+_DBASE = re.compile(rb"(?s)[\x03\x30-\x32\x83\x8b\xf5].[\x00-\x0c][\x00-\x1f].{28}\w[^\0]{0,9}\0")  # a day, a field
 _BOMS = {b"\xff\xfe\x00\x00": "utf-32", b"\x00\x00\xfe\xff": "utf-32", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 
 
@@ -96,6 +98,13 @@ def _binary_kind(path: Path, head: bytes) -> Kind | None:
         return _in_sqlite(head)
     if head.startswith(OLE):
         return _in_ole(path, head)
+    _refuse_binary(head)
+    return None
+
+
+def _refuse_binary(head: bytes) -> None:
+    if _DBASE.match(head):
+        raise Unreadable("dbf", _("This is a dBASE table (.dbf). Open it in a spreadsheet and save it as .xlsx."))
     for offset, magic, code, says in _MAGIC:
         if head.startswith(magic, offset):
             raise Unreadable(code, says)
@@ -105,15 +114,15 @@ def _binary_kind(path: Path, head: bytes) -> Kind | None:
         raise Unreadable(*(("program", _PROGRAM) if head.startswith(b"MZ") else ("picture", _PICTURE)))
     if _is_noise(head):
         raise Unreadable("unknown", _("This is no table that can be read. Save it as CSV, XLSX or ODS."))
-    return None
 
 
 def _is_noise(head: bytes) -> bool:
-    """Say whether most of it is neither letters nor UTF-16: control characters are no text in any encoding."""
+    """Say whether it is neither letters nor UTF-16: it has many control characters, or begins as binary tables do."""
     if head.startswith(tuple(_BOMS)) or _wide_encoding(head):
         return False
-    control = len(head) - len(head.translate(None, bytes([*range(1, 9), *range(14, 32), 127])))
-    return control * 20 > len(head)
+    start = head[:_FIRST]
+    control, at_start = (len(one) - len(one.translate(None, _CONTROL)) for one in (head, start))
+    return control * 20 > len(head) or (at_start > 1 and start.count(0) * 20 > len(start))
 
 
 def _wide_encoding(head: bytes) -> str:

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 from dataclasses import replace
 
-from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables import engine
 from tequio.tables.assessment import Assessment
@@ -41,6 +40,4 @@ def _retell_finding(finding: Finding, misspelt: int) -> Finding | None:
     if finding.code != "written-several-ways":
         return finding
     ways = {one.strip() for one in str(finding.values["ways"]).split(" · ")}
-    if misspelt and ways == {"•"}:  # the column is masked
-        return replace(finding, says=_("Column “%(column)s”: one thing is written in several ways."))
-    return finding if len(ways) > 1 else None
+    return finding if len(ways) > 1 or (misspelt and ways == {"•"}) else None  # so are those of a masked column

@@ -172,7 +172,7 @@ def test_a_profile_is_the_same_whether_cells_are_read_once_or_where_they_stand(t
 @pytest.mark.slow
 def test_values_written_in_several_ways_are_told_without_showing_them(tmp_path: Path) -> None:
     days = ["2024-03-05", "05/03/2024", "5 de marzo de 2024", "7/3/2024"] * 30 + ["05.03.2024"]
-    amounts = ["$1,234.50", "980", "12.5", "$7"] * 30 + ["3"]
+    amounts = ["$1,234.50", "980", "-12.5", "$7"] * 30 + ["3"]
     same = ["2024-03-05 10:00", "2023-01-31 09:15"] * 60 + ["2024-12-01 23:59"]
     rows = "".join(
         f"{day};{amount};{one};{n}\n" for n, (day, amount, one) in enumerate(zip(days, amounts, same, strict=True))
@@ -181,7 +181,7 @@ def test_values_written_in_several_ways_are_told_without_showing_them(tmp_path: 
     found = assessed(f"día;monto;hora;n\n{rows}".encode(), tmp_path)
 
     ways = {one.column: one.values["ways"] for one in found.findings if one.code == "mixed-formats"}
-    assert ways == {"día": "9/9/9999 · 9 de marzo de 9999 · 9999-99-99", "monto": "9 · $9"}
+    assert ways == {"día": "9/9/9999 · 9 de marzo de 9999 · 9999-99-99", "monto": "-99.9 · $9"}
 
 
 def test_no_report_shows_what_stands_in_a_personal_column(tmp_path: Path) -> None:

@@ -29,6 +29,12 @@ def test_keys_of_places_that_lost_their_zero_are_told_in_any_country(name: str) 
     assert judged(name, KEYS) == ("string", {"zeros-lost"})
 
 
+def test_one_code_that_is_shorter_still_hides_no_lost_zeros() -> None:
+    codes = [f"{n}.0" for n in (310, *range(2120, 12000, 110))]
+
+    assert judged("codigo_postal", codes) == ("string", {"zeros-lost"})
+
+
 @pytest.mark.parametrize("name", ["habitantes_municipio", "empleo_ine", "codornices", "municipios", "rucula"])
 def test_what_is_measured_of_a_place_is_a_number(name: str) -> None:
     assert judged(name, KEYS) == ("integer", set())

@@ -74,6 +74,7 @@ def invent(makers: Sequence[Make], rows: int = 120) -> list[list[object]]:
             (between(4001, 4090), between(1, 2), between(1, 46), between(1, 31), between(1, 12)),
             "age sex far day-of-month month",
         ),
+        ("edad,sexo,municipio_unidad_medica,fecha", (AGE, SEX, TOWN, DAY), "age sex far day"),
         ("c1,c2,c3", (days(first=1950, years=55), SEX, TOWN), "birth sex far"),
         ("edad,hecho,fecha", (AGE, any_of("Feminicidio", "Homicidio doloso"), DAY), "age sensitive day"),
         (

@@ -107,6 +107,16 @@ def test_colours_in_place_of_values_are_told(tmp_path: Path, painted: str, losse
     assert list_losses(workbook.read(workbook_of(tmp_path / "x", ROWS, change))) == losses
 
 
+@pytest.mark.parametrize(("columns", "is_told"), [("AD", False), ("BCDE", True)])
+def test_a_row_of_pictures_that_head_columns_is_told_and_logos_are_not(
+    tmp_path: Path, columns: str, is_told: bool
+) -> None:
+    rows = [["Distrito", *["Votos"] * 4], ["Norte", 12, 7, 30, 4], ["Sur", 9, 14, 2, 8]]
+    path = workbook_of(tmp_path / "x", rows, lambda sheet: [add_picture(sheet, f"{one}1") for one in columns])
+
+    assert ("pictures" in list_losses(workbook.read(path))) is is_told
+
+
 def test_a_picture_among_the_rows_is_told(tmp_path: Path) -> None:
     path = workbook_of(tmp_path / "x", ROWS, lambda sheet: add_picture(sheet, "C3"))
 

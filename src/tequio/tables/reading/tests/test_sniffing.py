@@ -91,6 +91,8 @@ def test_a_geopackage_is_told_from_other_databases(tmp_path: Path) -> None:
         pytest.param(b"BM" + bytes(30), "picture", id="bmp"),
         pytest.param(b"MZ\x90\x00" + bytes(30), "program", id="exe"),
         pytest.param(b"PAR1" + bytes(30), "parquet", id="parquet"),
+        pytest.param(b"\x03\x7b\x07\x1a" + bytes(28) + b"CVEGEO\0\0\0\0\0C" + b"21001 " * 900, "dbf", id="dbf"),
+        pytest.param(b"$FL2@(#) SPSS" + b"\x02\0\0\0" * 30 + b"21001 " * 900, "unknown", id="sav"),
         pytest.param(b"7z\xbc\xaf\x27\x1c" + bytes(30), "packed", id="7z"),
         pytest.param(b"Rar!\x1a\x07\x01\x00", "packed", id="rar"),
         pytest.param(OLE, "xls", id="xls"),
