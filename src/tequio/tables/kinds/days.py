@@ -30,6 +30,7 @@ _MAY_BE = re.compile(r"[09][^09]+[09]")
 _ISO = re.compile("9999-[09]9-[09]9")
 _CLOCK = re.compile(r"[09]:[09]9")
 _IN_NUMBERS = re.compile(r"\s*[09]{1,2}([-/. ])[09]{1,2}\1([09]{4}|[09]{2})(?![09]).*")
+_THREE_SHORT = re.compile(r"\s*(?:[09]{1,2}[-/. ]+){2}[09]{2}\s*")  # also with a slip between them
 _SHORT_YEAR = re.compile(r"[^09]*[09]{1,2}[^09:]+([09]{1,2}[^09:]+)?[09]{2}(?![09:])([ ,T].*:.*)?\s*")
 _PAIRS = re.compile(r"^ *(\d\d?)[-/. ](\d\d?)", re.MULTILINE)
 _IN_WORDS = re.compile(r"[^:]*[a-zA-Z]{3}")
@@ -61,7 +62,8 @@ def guess_day(written: Written, name: Name, habits: Habits, least: float) -> Gue
     numeric = {shape: found for shape in read if (found := _IN_NUMBERS.fullmatch(shape))}
     pairs = {(int(a), int(b)) for a, b in set(_PAIRS.findall("\n".join(written.cells(numeric))))}
     days, months = sum(a > 12 >= b for a, b in pairs), sum(b > 12 >= a for a, b in pairs)
-    is_key = len(numeric) == len(read) and _are_codes(list(numeric.values()), name, has_days=bool(days))
+    is_bare = bool(numeric) and all(map(_THREE_SHORT.fullmatch, set(read) - set(numeric)))
+    is_key = is_bare and _are_codes(list(numeric.values()), name, has_days=bool(days))
     if is_key or (not name.is_event and _are_far(written.cells(read))):
         return as_text(Remark("codes-kept"))
     zone, kept = _zone(written, read)

@@ -60,6 +60,7 @@ QUANTITIES = (
     "Partida presupuestal=1250000|Partida=50000|Dotación=500 Kg|Alcance=300 Personas|Pavimentación=850 M2"
 )
 LABELS = (
+    "Ejercicio (anterior en curso)=2015|"
     "Año=2000|Ejercicio fiscal=2024|Año de pago=2024|Periodo=2024-2025|Clave=19039|Municipio=039|Partida=2111|No.=1|"
     "Folio=881|ID=7|No. de contrato=4512|Fecha=2024-03-01|Fecha de pago=15 de enero de 2024|Corte=15/01/2024|Mes=3|"
     "Trimestre=1er trimestre|Eje=1. Gobierno abierto|Hito=1.2|Contrato=OP-1|Colonia=5 de Mayo|Grupo de edad=18 años|"

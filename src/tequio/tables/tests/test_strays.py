@@ -32,12 +32,13 @@ def test_codes_that_repeat_far_from_the_rest_are_told_once(tmp_path: Path) -> No
         "puntos": "99 99 85 70 64 91",
         "una vez": "-999 1 2 3 4 5",
         "clave": "999 999 1 2 3 4",
+        "sin medir": "-999 -999 -999 -999 -999 -999",
     }
     rows = zip(*([name, *cells.split()] for name, cells in columns.items()), strict=True)
 
     found = tell(tmp_path, "\n".join(map(",".join, rows)))["placeholder-numbers"]
 
-    assert (found.column, found.count, found.values["codes"]) == ("pobreza, edad", 5, "-999, -888, 999")
+    assert (found.column, found.count, found.values["codes"]) == ("pobreza, edad, sin medir", 11, "-999, -888, 999")
 
 
 @pytest.mark.slow

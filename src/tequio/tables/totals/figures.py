@@ -28,6 +28,7 @@ _KEY = re.compile(
 _NO_AMOUNT = re.compile(r"(?:lat|latitud|lon|lng|longitud|altitud|tel|telefono)\b")
 _RATE = re.compile(r"\b(?:tasa|porc\w*|pct|indice|prom\w*|media|mediana|razon|proporcion|capita|esperanza|densidad)\b")
 _COMMA = r"[^,]*(?:,[0-9]{1,2}|,[0-9]{4,}|\.[0-9]{3},[0-9]+)[^0-9,.]*|[^,]*\.[0-9]{3}\.[0-9]{3}[^,]*"  # for its point
+_INDENT = re.compile(r"[ \xa0]{2,}\S")
 _DECIMAL = re.compile(r"\.(?:[0-9]{1,2}|[0-9]{4,})\D*$")
 
 
@@ -43,6 +44,7 @@ class Label:
     seen: Sequence[str]
     has_gaps: bool
     source: str = "data"
+    is_indented: bool = False
 
 
 @dataclass(frozen=True)
@@ -97,7 +99,8 @@ def read_figures(
         is_first = names > 1 and not labels and not amounts and all(map(str.isdecimal, numbers))  # keys among names
         if not numbers or len(numbers) < 2 * names or is_first or name in steps or _is_key(called, seen, numbers):
             source = (few or {}).get(name, "data")
-            labels += [Label(quote_name(name), called, seen, None in column, source)] if seen else []
+            is_indented = sum(map(bool, map(_INDENT.match, filter(None, column)))) > 2
+            labels += [Label(quote_name(name), called, seen, None in column, source, is_indented)] if seen else []
         elif not _NO_AMOUNT.match(called):
             is_rate = "%" in name + numbers[0] or bool(_RATE.search(called))
             amount = Amount(_read_amount(quote_name(name), numbers), is_rate, name)

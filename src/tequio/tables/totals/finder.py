@@ -25,6 +25,7 @@ from tequio.tables.totals.figures import LONGEST, Figures, Label, is_serial, rea
 from tequio.tables.totals.keys import find_by_keys
 from tequio.tables.totals.labels import find_by_label, list_labels
 from tequio.tables.totals.near import doubt_near
+from tequio.tables.totals.outline import find_by_indent
 
 _SHORT, _LONGEST = 1_000, 1_000_000  # rows that are read unasked, and at all
 _ALIKE = 50_000  # rows of a table in which those are told that are shaped as its totals
@@ -61,11 +62,15 @@ def find_totals(
     summed, alike = find_in_rounds(table, found, _read_lines) if last <= _LONGEST else (set(), set())
     found |= summed
     found |= (summed := _find_by_sums(table, found))
+    outlined = find_by_indent(table) - found if last <= _ALIKE else set()
+    found |= outlined
     sure, doubted = unproved.judge_called(table, called, found)
     found |= sure
+    if summed and (proved := _balance_totals(table, found, summed)):
+        return sorted(proved), []
     doubted |= alike | unproved.doubt_blanks(table, found)
     if (summed or known) and last <= _ALIKE:
-        doubted |= unproved.doubt_alike(_read_lines(table, "true"), found)
+        doubted |= unproved.doubt_alike(_read_lines(table, "true"), found - outlined)
     if last <= _SHORT:
         doubted |= doubt_near(_read_lines(replace(table, labels=()), select_rest(found)))
     return sorted(found), sorted(doubted - found or unproved.find_exceeded(table, called, found))
@@ -81,6 +86,23 @@ def _find_by_sums(table: Figures, known: set[int]) -> set[int]:
             break
         found |= more
     return found - known
+
+
+def _balance_totals(table: Figures, found: set[int], summed: set[int]) -> set[int]:
+    """Return the totals without which the rows add up to the greatest in several columns; nothing if they do not.
+
+    One of the `summed` that is just what the rows lack was a sum by chance, and is data.
+    """
+    values = [f"coalesce({one.value}, 0)" for one in table.amounts if not one.is_rate]
+    if len(values) < 2 or len(found) > _SHORT:
+        return set()
+    asked = f"SELECT rowid, {', '.join(values)} FROM data WHERE rowid IN (SELECT {list_numbers(found)})"
+    totals = {rowid: amounts for rowid, *amounts in table.ask(asked)}
+    (added,) = table.ask(f"SELECT {', '.join(f'sum({one})' for one in values)} FROM data WHERE {select_rest(found)}")
+    lacking = [one - (other or 0) for one, other in zip(max(totals.values()), added, strict=True)]
+    spare = {rowid for rowid in summed if any(lacking) and totals[rowid] == lacking}
+    is_balanced = len(spare) == 1 or not any(lacking)
+    return found - spare if is_balanced and len(set(added)) > 1 else set()
 
 
 def _probe_ends(table: Figures, found: Collection[int]) -> list[int]:

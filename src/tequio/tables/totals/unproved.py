@@ -19,7 +19,7 @@ _WEIGHED = 50_000  # rows of a table whose called rows are compared with their n
 _NAMES = 8  # columns of names, beyond which a table is a register, where only a row that lacks most of them stands out
 _LONG, _PROSE = 20_000, 45  # in a table of more rows, only “total” is looked for, and not in cells so long
 _EXCESS = 1.05  # times a total, beyond what rounding and slips explain
-_SIGNS = ("otal", "OTAL", "uma", "UMA", "=")
+_SIGNS = ("otal", "OTAL", "uma", "UMA", "=", "T O T", "T o t")
 _OF_COUNTRY = ("acional", "ACIONAL", "exican", "EXICAN")
 _NUMERAL = r"(?:(?:[ivx]+|[a-z]|[a-z]?[0-9][0-9.]*)[.)-]+ ?|[0-9]+ )?\W*"
 _FORMULA = compile_lazily(r"\s*(\w{1,4})[.)].*\(\s*\1\s*=\s*\w{1,4}(?:\s*\+\s*\w{1,4})+[\s+.…]*\).{0,6}", re.DOTALL)
@@ -32,7 +32,7 @@ _OTHER = compile_lazily(
     r"total ?(?:play|energies|gas)\b|\bs\.? ?(?:a\b|de r)|suma (?:asegurada|de hidalgo)"
     r"|(?:incapacidad|invalidez|perdida|clausura|suspension|reserva|inexistencia|entrega|pago)\b.* total$"
 )
-_OPTIONAL = re.compile(r"apellido|rfc|curp|razon|nota|observ|coment|fecha|correo|tel|domicilio|referencia|factura")
+_OPTIONAL = re.compile(r"apellido|rfc|curp|razon|nota|observ|coment|fecha|correo|tel|domicilio|referen|factura|liga$")
 _OF_INDICATORS = re.compile(r"indicador|variable|metodo|formula|unidad de medida|definicion")
 
 Called = Mapping[Label, Mapping[int, str]]  # of each column, the rowids of some rows and their cells

@@ -29,6 +29,12 @@ def test_keys_of_places_that_lost_their_zero_are_told_in_any_country(name: str) 
     assert judged(name, KEYS) == ("string", {"zeros-lost"})
 
 
+def test_one_slip_makes_no_days_of_keys() -> None:
+    keys = [f"04 {a:02} {b:02}" for a in range(1, 7) for b in range(1, 11)]
+
+    assert judged("subcuenta", [*keys, "04 01  01"]) == ("string", {"codes-kept"})
+
+
 def test_one_code_that_is_shorter_still_hides_no_lost_zeros() -> None:
     codes = [f"{n}.0" for n in (310, *range(2120, 12000, 110))]
 

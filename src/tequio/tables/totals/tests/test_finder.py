@@ -63,6 +63,11 @@ TABLES = {
     "a total loss": "folio,pérdida,monto¶a,Total,900¶b,Parcial,400¶c,Parcial,250¶d,Total,800¶e,Parcial,120",
     "a scope": "programa,ámbito,monto¶a,Nacional,900¶b,Estatal,400¶c,Municipal,250¶d,Estatal,800",
     "round amounts": "obra,monto,iva¶a,5000,800¶b,5000,800¶c,10000,1600¶d,20000,3200",
+    "an outline among other rows": "c,n¶>Renta,90¶  Rural,90¶Saldo,713¶>Impuestos,57¶>  Productos,50¶    Gas,20"
+    "¶    Luz,30¶  Otros,7¶Ahorro,301¶Consumo,44¶  De ello: agua,12¶Deuda,85¶Bonos,19",
+    "a sum by chance that the grand total needs": "edad,t,h,m¶>Total,3699,2001,1698¶Menores,1350,724,626"
+    "¶>1-4,264,148,116¶1,116,64,52¶2,148,84,64¶>5-9,402,228,174¶5,161,92,69¶6,241,136,105¶>10-14,684,491,193"
+    "¶10,300,260,40¶11,384,231,153¶>15-19,999,410,589¶15,472,203,269¶16,527,207,320",
     "a total without its parts": "sexo,año,n¶Total,2019,9¶>Total,2020,30¶H,2020,14¶M,2020,16",
 }
 
@@ -96,6 +101,7 @@ def test_totals_are_found_and_nothing_else(base: duckdb.DuckDBPyConnection, case
     "text",
     [
         "c,n¶a,50¶>II. Total de becas,20¶b,70¶c,12",
+        "c,n¶a,632435¶>T O T A L,632435¶Elaboró,",
         "c,n¶a,50¶b,31¶>Costo total,170¶c,12",
         "zona,obra,n¶>N,,990¶N,a,270¶N,b,455¶>S,,1300¶S,c,402¶S,d,542",
         "c,n¶Cable,10¶Fibra,20¶Total Play,95¶Incapacidad total,170¶Radio,5",
