@@ -31,6 +31,7 @@ _DIGIT = re.compile("[09]")
 _UNSEEN = re.compile(unseen.UNSEEN)
 _MAY_BE_ODD = re.compile(f"['$€{unseen.SPACES}{unseen.WITHOUT_WIDTH}]")
 _KEY = re.compile("[A-Z./_-]*[09][09A-Z./_-]*( [09]+)*")
+_NO_ANSWERS = frozenset(nines + last for nines in ("9", "99", "999") for last in "789")
 _DAYS = (Kind.DATE, Kind.DATETIME)
 
 
@@ -110,6 +111,8 @@ def _guess_values(written: Written, missing: tuple[str, ...], name: Name, habits
     if written.count(filter(_DIGIT.search, written.shapes)) < min(least, 0.5) * written.count():
         return _guess_boolean(written, missing)
     parts = numbers.split_shapes(written)
+    if len(parts) < len(written.shapes) and _NO_ANSWERS.issuperset(written.cells(parts) or [""]):
+        return as_text()  # a few words, and codes for all others
     found = numbers.guess_number(written, parts, name, habits, least) or days.guess_day(written, name, habits, least)
     has_days = found is not None and found.reading.kind in _DAYS
     if found is None and (some := days.guess_day(written, name, habits, _MOSTLY)):

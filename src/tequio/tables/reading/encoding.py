@@ -20,7 +20,8 @@ _SPANISH = frozenset("áéíóúüñÁÉÍÓÚÜÑ¿¡ºª°")
 _ALSO = frozenset("€“”‘’–—…•«»·´²³½¼¾×÷§©®ç\u00a0")
 # Latin letters and punctuation in UTF-8: bytes that stand side by side in no other encoding.
 _SURELY_UTF8 = re.compile(rb"[\xc2\xc3][\x80-\xbf]|\xe2[\x80-\x84][\x80-\xbf]")
-_WITH_NEIGHBOUR = re.compile(r"[^\x00-\x7f](?<=(..))", re.DOTALL)  # a letter beyond ASCII, after the one before it
+_WITH_NEIGHBOURS = re.compile(r"[^\x00-\x7f](?<=(...))(?=(.))", re.DOTALL)  # two before it, itself, and the next
+_NOT_IN_WORDS = frozenset("€•«»·²³½¼¾×÷§©®")
 _ESCAPED = re.compile("[\udc80-\udcff]")
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
@@ -85,11 +86,12 @@ def guess_encoding(lines: Iterable[bytes]) -> Encoding:
 def score(text: str) -> int:
     """Tell how much like Spanish the letters beyond ASCII are; more is better."""
     total = 0
-    for (before, letter), times in Counter(_WITH_NEIGHBOUR.findall(f" {text}")).items():
-        if letter in _SPANISH:
-            # “MÈXICO” in one reading is “MÉXICO” in another: inside a word, an accent keeps the case of its neighbour.
-            total += times if letter.isupper() == before.isupper() or not before.isalpha() else -times
-        elif letter not in _ALSO:
+    for ((first, before, letter), after), times in Counter(_WITH_NEIGHBOURS.findall(f"  {text} ")).items():
+        if letter in _SPANISH and not (letter in "¿¡" and before.isalpha()):
+            # “MÚxico” in one reading is “México” in another: an accent has the case of its word, but for the initial.
+            like = after if before.isupper() and not first.isalpha() else before
+            total += times if letter.isupper() == like.isupper() or not like.isalpha() else -times
+        elif letter not in _ALSO or (letter in _NOT_IN_WORDS and before.isalpha() and after.isalpha()):
             total -= 3 * times
     return total
 

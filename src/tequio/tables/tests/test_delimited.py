@@ -15,6 +15,7 @@ from hypothesis import strategies as st
 
 from tequio.tables.finding import Severity
 from tequio.tables.limits import Limits, Unreadable
+from tequio.tables.reading.encoding import SINGLE_BYTE, guess_encoding
 from tequio.tables.tests import planted
 from tequio.tables.tests.reading_text import read, share_database
 from tests.chance import tries
@@ -54,6 +55,14 @@ def test_any_encoding_in_which_spanish_is_written(name: str) -> None:
 
     assert table.columns == ["clave", "nombre", "acción"]
     assert table.rows[3] == ("0400", "Peñón de los Baños 4", "Ejecución de la acción número 4")
+
+
+@pytest.mark.parametrize("name", SINGLE_BYTE)
+def test_one_word_is_enough_to_tell_its_encoding(name: str) -> None:
+    words = ["México", "Pérez", "Cárdenas", "León", "Núñez", "Ríos", "Álvaro", "Sí", "Güémez", "Peña", "Él", "Tláhuac"]
+    words += [*map(str.upper, words), *map(str.lower, words)]
+
+    assert [one.encode(name).decode(guess_encoding([one.encode(name)]).name) for one in words] == words
 
 
 def test_two_encodings_in_one_file_are_read_line_by_line_and_told() -> None:

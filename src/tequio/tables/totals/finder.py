@@ -23,7 +23,7 @@ from tequio.tables.totals.blocks import CALLED, NAMED, Line, Stack, find_blocks
 from tequio.tables.totals.cycles import find_in_rounds
 from tequio.tables.totals.figures import LONGEST, Figures, Label, is_serial, read_figures, select_rest
 from tequio.tables.totals.keys import find_by_keys
-from tequio.tables.totals.labels import find_by_label, list_labels
+from tequio.tables.totals.labels import find_by_label, list_halves, list_labels
 from tequio.tables.totals.near import doubt_near
 from tequio.tables.totals.outline import find_by_indent
 
@@ -58,6 +58,8 @@ def find_totals(
     called = unproved.read_called(table)
     found = {*known, *find_by_keys(table), *unproved.find_by_formula(called)}
     for column, label in list_labels(table):
+        found |= find_by_label(table, column, label, found)
+    for column, label in list_halves(table, found) if found and last <= _ALIKE else ():
         found |= find_by_label(table, column, label, found)
     summed, alike = find_in_rounds(table, found, _read_lines) if last <= _LONGEST else (set(), set())
     found |= summed

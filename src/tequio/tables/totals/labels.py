@@ -37,6 +37,15 @@ def list_labels(table: Figures) -> Iterator[tuple[Label, str]]:
             yield one, ""
 
 
+def list_halves(table: Figures, found: Collection[int]) -> Iterator[tuple[Label, str]]:
+    """Yield the names whose rows hold just half of what is left: they may be its total, however they are called."""
+    for one in table.labels:
+        sums = f"SELECT {one.cell} AS said, sum({table.amounts[0].value}) AS held FROM data WHERE {select_rest(found)}"
+        is_half = "held > 0 AND 2 * held = sum(held) OVER () AND count(*) OVER () > 2"
+        halves = table.ask(f"SELECT said FROM ({sums} GROUP BY 1) QUALIFY {is_half}")
+        yield from ((one, label) for (said,) in halves if (label := words.fold_label(said or "")))
+
+
 def _find_unseen(table: Figures, column: Label) -> list[str]:
     """Return the words for a whole in a column of places of a long table: sorted by name, it stands anywhere."""
     if table.last <= len(column.seen) or not _DIVIDES.search(column.called) or column.seen[0][-1].isdigit():

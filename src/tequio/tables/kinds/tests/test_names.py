@@ -29,6 +29,10 @@ def test_keys_of_places_that_lost_their_zero_are_told_in_any_country(name: str) 
     assert judged(name, KEYS) == ("string", {"zeros-lost"})
 
 
+def test_words_among_nothing_but_codes_for_no_answer_are_kept() -> None:
+    assert judged("PAIS_ORIGEN", ["97"] * 300 + ["99", "Ecuador", "Cuba"])[0] == "string"
+
+
 def test_one_slip_makes_no_days_of_keys() -> None:
     keys = [f"04 {a:02} {b:02}" for a in range(1, 7) for b in range(1, 11)]
 

@@ -68,6 +68,9 @@ TABLES = {
     "a sum by chance that the grand total needs": "edad,t,h,m¶>Total,3699,2001,1698¶Menores,1350,724,626"
     "¶>1-4,264,148,116¶1,116,64,52¶2,148,84,64¶>5-9,402,228,174¶5,161,92,69¶6,241,136,105¶>10-14,684,491,193"
     "¶10,300,260,40¶11,384,231,153¶>15-19,999,410,589¶15,472,203,269¶16,527,207,320",
+    "a whole that has no word for it": "lugar,sexo,n¶>Migrantes,Total,91372¶>Migrantes,H,47115¶>Migrantes,M,44257"
+    "¶>Colima,Total,23921¶Colima,H,12408¶Colima,M,11513¶>Sonora,Total,40566¶Sonora,H,21733¶Sonora,M,18833"
+    "¶>Otro país,Total,26885¶Otro país,H,12974¶Otro país,M,13911",
     "a total without its parts": "sexo,año,n¶Total,2019,9¶>Total,2020,30¶H,2020,14¶M,2020,16",
 }
 
