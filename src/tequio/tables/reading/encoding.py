@@ -87,7 +87,9 @@ def score(text: str) -> int:
     """Tell how much like Spanish the letters beyond ASCII are; more is better."""
     total = 0
     for ((first, before, letter), after), times in Counter(_WITH_NEIGHBOURS.findall(f"  {text} ")).items():
-        if letter in _SPANISH and not (letter in "¿¡" and before.isalpha()):
+        if letter in "¿¡°" and before.isalpha():  # “N°” may be; “D¡az” is “Díaz”
+            continue
+        if letter in _SPANISH:
             # “MÚxico” in one reading is “México” in another: an accent has the case of its word, but for the initial.
             like = after if before.isupper() and not first.isalpha() else before
             total += times if letter.isupper() == like.isupper() or not like.isalpha() else -times
