@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, replace
@@ -25,7 +26,7 @@ from tequio.tables.profiling import Column, Profile, sample_values
 from tequio.tables.rules import checking
 from tequio.tables.rules.checking import Result
 from tequio.tables.rules.engine import Catalogue, Engine
-from tequio.tables.rules.language import Odd
+from tequio.tables.rules.language import Language, Odd
 from tequio.tables.rules.local import Local
 from tequio.tables.rules.rule import Drift, Readable, Rule, Unique
 from tequio.tables.rules.saying import finding_of
@@ -37,6 +38,7 @@ _LEAST_NUMBERS = 20
 _MOST_FAR = 0.01  # of a column
 _SHORT = 40  # characters
 _MOST_CELLS = 1_500_000  # beyond them each question keeps all threads busy, and two at once only take more memory
+_WRONG_DAY = re.compile(r"[0-9]{1,2}/[0-9]{1,2}/[0-9]{2,4}")
 _DOT = "•"
 _DECLARED = Habits(".", Order.DAY_FIRST)  # how the transparency formats write numbers and days
 
@@ -105,7 +107,7 @@ def _assess_on(
             break
     suspected = on.begin(lambda: search()(_list_values(readings, checked)) if search else [])
     profiled = profile.profile_columns(on, checked)
-    language = on.language(readings, checked.odd)
+    language = _trust_numbers(on.language(readings, checked.odd), checked)
     doubts = find_doubts(table, guessing, language, profiled)
     doubts += find_shifts(table, language, profiled, checked.unread)
     repeated = _count_repeated(on, profiled, rules)
@@ -149,8 +151,23 @@ def tell_broken_letters(column: str, count: int) -> Finding:
 def _list_values(readings: Mapping[str, Reading], checked: checking.Checked) -> set[str]:
     """Return the columns that the check has shown to hold only days or short numbers, which hide nobody."""
     read = {one.rule.columns[0] for one in checked.results if isinstance(one.rule.test, Readable) and not one.count}
+    for name, cells in checked.unread.items():  # nor does a day that never was: 31/02/2020
+        odd = checked.odd.get(name, {})
+        if len(cells) < checking.MOST_ODD and all(one in odd or _WRONG_DAY.fullmatch(one) for one in cells):
+            read.add(name)
     longest = {Kind.DATE: 40, Kind.DATETIME: 40, Kind.INTEGER: 12, Kind.NUMBER: 12}
     return {one for one in read if (checked.measured[one]["longest"] or 0) <= longest.get(readings[one].kind, 0)}
+
+
+def _trust_numbers(language: Language, checked: checking.Checked) -> Language:
+    """Return a language that only casts the columns in which the check has seen nothing but plain numbers."""
+    plain = (
+        name
+        for name, one in language.readings.items()
+        if one.pattern and one.decimal == "." and not (one.group or one.signs or one.missing or one.is_tidied)
+    )
+    cast = {one: f"try_cast({language.name(one)} AS DOUBLE)" for one in plain if one not in checked.unread}
+    return language.knowing(cast)
 
 
 def _excuse_empty(finding: Finding) -> Finding:

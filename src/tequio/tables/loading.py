@@ -17,6 +17,7 @@ from dataclasses import dataclass, field
 from functools import partial
 from math import ceil
 from pathlib import Path
+from typing import TYPE_CHECKING
 
 import duckdb
 
@@ -30,11 +31,13 @@ from tequio.tables.limits import DEFAULT, Limits
 from tequio.tables.reading import body
 from tequio.tables.reading.delimited import Delimited
 from tequio.tables.reading.dialect import rows_of
-from tequio.tables.reading.origins import Origins
 from tequio.tables.reading.runs import Runs
 from tequio.tables.reading.sheet import Margins, Row, Sheet, Written
 from tequio.tables.totals.choice import CODES, DOUBTED, Totals
 from tequio.tables.widths import Fit
+
+if TYPE_CHECKING:
+    from tequio.tables.reading.origins import Origins
 
 _MOST_ASIDE = 10_000  # beyond them the fast reader's list is not worth placing row by row
 _SPACES = "CASE WHEN {0} >= '!' AND {0} < '\u00a0' THEN false ELSE {0} IS NULL OR trim({0}) = '' END"  # trim is slow

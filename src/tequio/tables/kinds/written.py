@@ -7,7 +7,7 @@ The shape of a cell has 9 for every digit but a zero that begins a number: “$1
 from __future__ import annotations
 
 import re
-from collections import Counter
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from functools import cached_property
@@ -65,9 +65,9 @@ class Written:
         """Gather cells by their shapes; all that are too long for a value have one."""
         cells = [cell for cell in times if len(cell) <= LONGEST]
         joined = _PART.join([cell.encode(errors="replace") for cell in cells])
-        found: dict[bytes, list[str]] = {}
+        found = defaultdict[bytes, list[str]](list)
         for shape, cell in zip(_FIRST_ZERO.sub(_ZERO, joined).translate(_NINES).split(_PART), cells, strict=False):
-            found.setdefault(shape, []).append(cell)
+            found[shape].append(cell)
         shapes = {shape.decode(): alike for shape, alike in found.items()}
         if len(cells) < len(times):
             shapes["…" * (LONGEST + 1)] = [cell for cell in times if len(cell) > LONGEST]

@@ -12,11 +12,11 @@ from dataclasses import dataclass
 
 import duckdb
 
+from tequio.kit.suppression import LEAST
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables import engine
 from tequio.tables.finding import Finding, note, warning
-from tequio.tables.personal.small import LEAST
 
 
 @dataclass(frozen=True, slots=True)

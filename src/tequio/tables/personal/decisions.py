@@ -20,9 +20,9 @@ from dataclasses import dataclass
 from enum import StrEnum
 from typing import Any
 
+from tequio.kit.suppression import LEAST
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import Unreadable
-from tequio.tables.personal.small import LEAST
 from tequio.tables.personal.suspicion import COMBINATION, Suspicion
 
 GRIDS = ("0.01", "0.02", "0.05", "0.1", "0.2", "0.5", "1")  # degrees; 0.01 is about a kilometre

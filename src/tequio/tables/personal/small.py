@@ -12,13 +12,13 @@ from dataclasses import dataclass
 
 import duckdb
 
+from tequio.kit.suppression import LEAST
 from tequio.kit.tongue import ngettext
 from tequio.tables import engine
 from tequio.tables.finding import Example, Finding, warning
 from tequio.tables.mexico.shape import words
 from tequio.tables.personal.rows import Number, below_header, source_with_places
 
-LEAST = 5  # people that a published count stands for, or none
 MOST_ROWS = 5
 
 COUNT_HEADER = re.compile(

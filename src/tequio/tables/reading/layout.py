@@ -40,6 +40,7 @@ from tequio.tables.reading.likeness import (
     is_filler,
     is_usual_name,
     named_columns,
+    names_nothing,
     recurring_columns,
     row_text,
     usual_kinds,
@@ -99,7 +100,8 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
     if (known := find_header_row(seen)) is not None:
         return Layout((known,), known + 1, tuple(range(known)))
     spans = tuple(merged)
-    start = _first_wide(seen)
+    is_titled = len(seen) > 2 and names_nothing(seen[0]) and len(where_filled(seen[1])) < 2
+    start = _first_wide([[], *seen[1:]] if is_titled else seen)
     if start is None:
         return Layout((), 0, ())
     above = seen[start - 1] if start else []

@@ -52,6 +52,14 @@ def begins_series(first: str, below: Sequence[str]) -> bool:
     return bool(found and list(below[:2]) == [f"{found[1]}{int(found[2]) + step}{found[3]}" for step in (1, 2)])
 
 
+def names_nothing(row: Cells) -> bool:
+    """Tell whether a row is what a program writes where it knows no header: Field1, Field2, Field3."""
+    first, *others = [text_of(one) for one in row] or [""]
+    return bool(re.fullmatch(r"(?i)(field|column|columna|campo|col|[fvx])[ _]?1", first)) and begins_series(
+        first, others
+    )
+
+
 def usual_kinds(rows: Sequence[Cells], width: int) -> list[str]:
     """Return the kind that each column has in more than half of the first rows; "" where none has."""
     found = []

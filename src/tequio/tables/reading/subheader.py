@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Sequence
+from itertools import pairwise
 
 from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
@@ -17,6 +18,7 @@ _UNIT = compile_lazily(
     r"(?:[kcmµu]?[mgl][23²³]?|has?|ton|[km]wh?|hpa|pp[mb]|[º°][cf])(?:/\w{1,3})?|n[uú]mero|num[eé]rico|entero|decimal|fecha",
     re.IGNORECASE,
 )
+_CALENDAR = 20  # columns
 _RULE = re.compile(r":?[-=_–—]+:?")
 _SHORT_NAME = re.compile(r"[^\W\d_][\w.]*")
 _TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
@@ -33,6 +35,10 @@ def is_numbering(row: Cells, below: Sequence[Cells], header: Sequence[str]) -> b
     marks = [found[1].lower() for text in texts if (found := _MARK.fullmatch(text))]
     if len(marks) < max(3, len(texts)):
         return False
+    if len(marks) >= _CALENDAR and all(map(str.isdecimal, marks)):  # weeks or days, which begin again
+        breaks = [int(after) for one, after in pairwise(marks) if int(after) != int(one) + 1]
+        if set(breaks) == {1} and len(breaks) * 4 < len(marks):
+            return True
     if marks != [str(place + 1) for place in range(len(marks))]:
         is_lettered = all(map(str.isalpha, marks)) and marks == sorted(set(marks))
         return is_lettered and len(named_columns(row, below)) * 2 > len(marks)

@@ -272,7 +272,7 @@ class _Reading:
                     yield from self._blank_rows(before, number)
                 before = number
                 row = [cells.pop(column, None) for column in range(self.left, self.left + self.width)]
-                for column in cells:
+                for column in (at for at, text in cells.items() if text.strip()):
                     self.seen.add("cells-outside", number, text=f"{letters_of(column)}{number}")
                 yield number, row
 

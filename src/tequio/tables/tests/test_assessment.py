@@ -184,6 +184,14 @@ def test_values_written_in_several_ways_are_told_without_showing_them(tmp_path: 
     assert ways == {"día": "9/9/9999 · 9 de marzo de 9999 · 9999-99-99", "monto": "-99.9 · $9"}
 
 
+def test_a_telephone_among_wrong_days_is_still_found(tmp_path: Path) -> None:
+    days = [f"2024-03-{n % 28 + 1:02}" for n in range(60)] + ["31/02/2020", "Tel. 55 5555 0142"]
+
+    found = assessed("".join(f"{one},{n}\n" for n, one in enumerate(["corte", *days])).encode(), tmp_path)
+
+    assert [one.kind for one in found.suspicions] == ["telephone"]
+
+
 def test_no_report_shows_what_stands_in_a_personal_column(tmp_path: Path) -> None:
     people = ["XEXX010101HNEXXXA4", "xexx010101hnexxxa4", "XEXX010101MNEXXXA8"] * 20
     born = ["1980-05-17", "17/05/1980"] * 30

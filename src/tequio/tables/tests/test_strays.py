@@ -62,6 +62,14 @@ def test_rows_whose_cells_stand_in_other_columns_are_told(tmp_path: Path) -> Non
     assert (found.count, [one.row for one in found.examples]) == (1, [7])
 
 
+@pytest.mark.slow
+def test_weeks_that_begin_again_below_the_header_are_no_data(tmp_path: Path) -> None:
+    weeks = [*range(30, 53), 1, 2]
+    rows = [["actividad", *(f"mes {n}" for n in weeks)], ["", *weeks], *([one, *["x"] * 25] for one in "abc")]
+
+    assert "units-row" in tell(tmp_path, "\n".join(",".join(map(str, row)) for row in rows))
+
+
 def test_abbreviations_are_known_whatever_their_dots_and_spaces() -> None:
     assert all(map(is_missing, ["N. D.", "N.D", "n / d", "S. D.", "N. A.", "N. E."]))
     assert not any(map(is_missing, ["S. A.", "N. L.", "NE", "Sí"]))

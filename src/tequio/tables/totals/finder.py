@@ -122,8 +122,9 @@ def _probe_ends(table: Figures, found: Collection[int]) -> list[int]:
 def _probe_greatest(table: Figures, found: Collection[int]) -> list[int]:
     """Return the same of the greatest numbers of a column, with all rows between two of them added up as one."""
     rest, most = select_rest(found), min(_GREATEST, table.last // 20)
-    measures = ", ".join(f"sum({one.value}), max({one.value}, {most})" for one in table.amounts)
-    (measured,) = table.ask(f"SELECT {measures} FROM data WHERE {rest}")
+    values = ", ".join(f"{one.value} AS amount{at}" for at, one in enumerate(table.amounts))
+    measures = ", ".join(f"sum(amount{at}), max(amount{at}, {most})" for at in range(len(table.amounts)))
+    (measured,) = table.ask(f"SELECT {measures} FROM (SELECT {values} FROM data WHERE {rest})")
     for amount, (whole, greatest) in zip(table.amounts, batched(measured, 2, strict=True), strict=True):
         if not whole or sum(greatest) < _SHARE * whole:
             continue

@@ -12,8 +12,8 @@ from django.utils.translation import gettext_lazy as _
 
 from tequio.catalogue.uploads.models import Upload
 from tequio.catalogue.vocab import choose_sentence
+from tequio.kit.suppression import LEAST
 from tequio.tables.personal.decisions import OFFICIALS
-from tequio.tables.personal.small import LEAST
 from tequio.tables.personal.suspicion import COMBINATION, STILL_ALONE
 from tequio.web.forms import RefusableForm
 

@@ -68,6 +68,12 @@ def rows_of(text: str) -> list[list[str | None]]:
             "id|clave|\n1|a|b\n2|c|d\n3|e|f\n", Layout((0,), 1, ()), ["id", "clave", ""], id="a-column-without-a-name"
         ),
         pytest.param("Eje 1|Salud\nEje 2|Agua\nEje 3|Campo", Layout((), 0, ()), [], id="the-first-of-a-series"),
+        pytest.param(
+            "Field1|Field2|Field3\nLocalidades||\nclave|nombre|tipo\n01|Arellano|Rural\n02|Calvillo|Urbano",
+            Layout((2,), 3, (0, 1)),
+            ["clave", "nombre", "tipo"],
+            id="names-of-a-program-above-a-title",
+        ),
         pytest.param("", Layout((), 0, ()), [], id="nothing"),
         pytest.param("nombre\nAna\nLuis", Layout((0,), 1, ()), ["nombre"], id="one-column"),
         pytest.param("nombre|edad", Layout((0,), 1, ()), ["nombre", "edad"], id="a-header-only"),
