@@ -19,9 +19,7 @@ def main() -> None:
         gc.set_threshold(200_000)
         sys.setswitchinterval(0.0001)  # a thread that comes back from DuckDB would wait 5 ms for each other one
         if _is_plain_check(words):
-            from tequio.config.cli.data_checking import run_plain_check
-
-            sys.exit(run_plain_check(list(map(Path, words[2:]))))
+            sys.exit(_check_plainly(words[2:]))
         from tequio.config.cli import data, plain
     else:
         from tequio.config.cli import whole
@@ -35,6 +33,20 @@ def _is_plain_check(words: list[str]) -> bool:
     """Tell whether the words are `data check` and files, in which there is nothing to parse."""
     files = words[2:] if words[:2] == ["data", "check"] else []
     return bool(files) and all(os.path.isfile(one) and not one.startswith("-") for one in files)
+
+
+def _check_plainly(files: list[str]) -> int:
+    from tequio.config.cli.console import REFUSED, run_work
+
+    def check() -> int:
+        from tequio.config.cli.data_checking import run_plain_check
+
+        return run_plain_check(list(map(Path, files)))
+
+    try:
+        return run_work(check, check)
+    except BrokenPipeError:  # whoever read the report has enough
+        return REFUSED
 
 
 def run() -> None:

@@ -11,7 +11,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 from typing import TYPE_CHECKING, Any
 
-from tequio.config.cli.console import REFUSED, WARNED, _, complain, echo, refuse_folder, refuse_usage, run_work, tongue
+from tequio.config.cli.console import REFUSED, WARNED, _, complain, echo, refuse_folder, refuse_usage, tongue
 from tequio.tables import checked
 from tequio.tables.checked import Terms, Verdict
 from tequio.tables.finding import Finding, Severity
@@ -37,10 +37,7 @@ class Reports:
 
 def run_plain_check(files: Sequence[Path]) -> int:
     """Check files that exist, with no option, and return the exit code."""
-    try:
-        return run_work(run_check, lambda: run_check(files, "", Terms(), Reports(False, None, None, None, True)))
-    except BrokenPipeError:  # whoever read the report has enough
-        return REFUSED
+    return run_check(files, "", Terms(), Reports(False, None, None, None, True))
 
 
 def run_check(files: Sequence[Path], part: str, terms: Terms, reports: Reports) -> int:
