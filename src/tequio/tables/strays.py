@@ -104,7 +104,7 @@ def find_shifts(
     table: Loaded, language: Language, columns: Sequence[Column], unread: Mapping[str, Sequence[str]]
 ) -> Iterator[Finding]:
     """Say which rows have one of a column's categories among days or numbers, and something else in its place."""
-    shifted = []
+    shifted: list[str] = []
     for home in columns if unread else ():
         usual = {text: times for text, times in home.common if times >= _USUAL}
         if home.reading.kind is Kind.STRING and sum(usual.values()) >= _NEARLY_ALL * home.filled:

@@ -27,7 +27,6 @@ from itertools import islice, pairwise, takewhile
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Example, Finding, Severity, note, warning
-from tequio.tables.mexico.names import is_name
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 from tequio.tables.reading.comments import is_comment, is_remark, is_sentence, uncomment_name
 from tequio.tables.reading.ending import TAIL, Tail, in_tens, tail, tail_findings, without_tail
@@ -37,6 +36,7 @@ from tequio.tables.reading.likeness import (
     begins_series,
     column_of,
     could_name,
+    has_usual_sorts,
     is_filler,
     is_usual_name,
     named_columns,
@@ -65,7 +65,6 @@ SAMPLE = 60  # rows at the top that find_header wants to see
 _DEEPEST = 4  # rows of a header
 _TALLEST = 10  # rows of a header whose cells are merged, with the blank ones
 _WIDE = 0.6
-_ADDRESS = re.compile(r"\S+@\S+\.\w+|https?://\S+")
 
 
 @dataclass(frozen=True)
@@ -316,25 +315,7 @@ def _is_data(row: Cells, below: Sequence[Cells]) -> bool:
     years = [text_of(row[column]) for column, kind in kinds.items() if kind == "year"]
     if len(years) > 1 and all(one < after for one, after in pairwise(years)):
         return False
-    sorts = {column: sort for column in kinds if (sort := _sort_of(text_of(row[column])))}
-    alike = [column for column, sort in sorts.items() if _is_usual(sort, column_of(below, column))]
-    is_alike = len(alike) * 2 >= max(1, len(sorts))
-    return is_alike or len(recurring_columns(row, below)) >= max(2, len(kinds) / 3)
-
-
-def _is_usual(sort: str, column: Sequence[str]) -> bool:
-    return len(column) > 1 and sum(_sort_of(one) == sort for one in column) * 2 > len(column)
-
-
-def _sort_of(text: str) -> str:
-    """Return whether a text is an address, a year, a person or a key, and of what shape; "" for any other."""
-    if _ADDRESS.fullmatch(text[:200]):
-        return "address"
-    if kind_of(text) == "year":
-        return "year"
-    if sum(map(str.isdecimal, text[:100])) > 2:
-        return re.sub(r"\d", "9", re.sub(r"[^\W\d]+", "a", text[:100]))
-    return "person" if len(text) < 60 and " " in text and is_name(text) else ""
+    return has_usual_sorts(row, below, kinds) or len(recurring_columns(row, below)) >= max(2, len(kinds) / 3)
 
 
 def _counts_up(row: Cells) -> bool:

@@ -4,8 +4,9 @@ from __future__ import annotations
 
 import re
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Iterable, Sequence
 
+from tequio.tables.mexico.names import is_name
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 
 TYPED = frozenset({"number", "date"})
@@ -17,6 +18,7 @@ _FILLER = re.compile(
     r"(?:cancelad|reservad|suspendid|gratuit|exent|indefinid)[oa]|confidencial|gratis|permanente|variable",
     re.IGNORECASE,
 )
+_ADDRESS = re.compile(r"\S+@\S+\.\w+|https?://\S+")
 _NAME = re.compile(
     r"nombre|clave|id|folio|fecha|a[ñn]o|mes|tipo|descripci[oó]n|concepto|responsable|enlace|cargo|instituci[oó]n|"
     r"dependencia|entidad|municipio|actividad|compromiso|indicador|meta|estatus|observaciones|tel[eé]fono|correo|"
@@ -93,3 +95,25 @@ def row_text(cells: Cells) -> str:
     """Return the words of a row, for a finding."""
     whole = " | ".join(text_of(cell) for cell in cells if text_of(cell))
     return whole if len(whole) <= _LONGEST else f"{whole[:_LONGEST]}…"
+
+
+def has_usual_sorts(row: Cells, below: Sequence[Cells], columns: Iterable[int]) -> bool:
+    """Tell whether most addresses, years, persons and keys of a row stand above others of their sort."""
+    sorts = {column: sort for column in columns if (sort := _sort_of(text_of(row[column])))}
+    alike = [column for column, sort in sorts.items() if _is_usual(sort, column_of(below, column))]
+    return len(alike) * 2 >= max(1, len(sorts))
+
+
+def _is_usual(sort: str, column: Sequence[str]) -> bool:
+    return len(column) > 1 and sum(_sort_of(one) == sort for one in column) * 2 > len(column)
+
+
+def _sort_of(text: str) -> str:
+    """Return whether a text is an address, a year, a person or a key, and of what shape; "" for any other."""
+    if _ADDRESS.fullmatch(text[:200]):
+        return "address"
+    if kind_of(text) == "year":
+        return "year"
+    if sum(map(str.isdecimal, text[:100])) > 2:
+        return re.sub(r"\d", "9", re.sub(r"[^\W\d]+", "a", text[:100]))
+    return "person" if len(text) < 60 and " " in text and is_name(text) else ""
