@@ -91,8 +91,9 @@ def _lost_zeros(digits: Written, name: Name, *, is_key: bool) -> list[Remark]:
     if not lengths:
         return []
     width = max(lengths)
-    if digits.count(shape for shape in digits.shapes if len(shape.strip()) < width - 1) <= _SLIPS * digits.count():
-        lengths &= {width - 1, width} if name.words not in _WIDTHS else lengths
+    shorter = digits.count(shape for shape in digits.shapes if len(shape.strip()) < width - 1)
+    if name.words not in _WIDTHS and shorter <= _SLIPS * digits.count():
+        lengths &= {width - 1, width}
     if name.words in _WIDTHS and width <= _WIDTHS[name.words]:
         width = _WIDTHS[name.words]
         is_lost = min(lengths) < width

@@ -10,6 +10,7 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from enum import StrEnum
 from functools import cache
+from statistics import median
 
 from tequio.tables.mexico import inegi
 from tequio.tables.mexico.areas import find_state_key, read_territory
@@ -197,7 +198,7 @@ def _read_age(plain: str, cells: Sequence[str]) -> Trait | None:
 
 def _are_ages(cells: Sequence[str]) -> bool:
     """Tell ages from counts, which are mostly small, from days, and from the numbers of rows."""
-    ages = sorted(int(found[1]) for one in cells if (found := _WHOLE_AGE.fullmatch(one)) and int(found[1]) <= _OLDEST)
+    ages = [int(found[1]) for one in cells if (found := _WHOLE_AGE.fullmatch(one)) and int(found[1]) <= _OLDEST]
     different = set(ages)
     if len(ages) < 0.95 * len(cells) or len(different) < _LEAST_AGES:
         return False
@@ -206,7 +207,7 @@ def _are_ages(cells: Sequence[str]) -> bool:
     return (
         not is_serial
         and not are_days
-        and 12 <= (ages[len(ages) // 2] + ages[~(len(ages) // 2)]) / 2 <= 80
+        and 12 <= median(ages) <= 80
         and sum(one <= 2 for one in ages) <= 0.15 * len(ages)
     )
 

@@ -41,7 +41,8 @@ class Colours:
 
     def findings(self, header: Sequence[str], left: int) -> Iterator[Finding]:
         """Say which named columns have colours and no values, and which values a colour singles out."""
-        filled = set().union(*list(self.rows.values())[len(self.rows) > 3 :])  # the first may number weeks
+        rows = list(self.rows.values())
+        filled = set().union(*(rows[1:] if len(rows) > 3 else rows))  # the first may number weeks
         usual = {row: {self.painted.get((row, left + at)) for at in some} - {None} for row, some in self.rows.items()}
         cells: list[tuple[int, int]] = []
         for column in (left + at for at, name in enumerate(header[:COLUMNS]) if name and at not in filled):

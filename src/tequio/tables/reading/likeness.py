@@ -57,9 +57,8 @@ def begins_series(first: str, below: Sequence[str]) -> bool:
 def names_nothing(row: Cells) -> bool:
     """Tell whether a row is what a program writes where it knows no header: Field1, Field2, Field3."""
     first, *others = [text_of(one) for one in row] or [""]
-    return bool(re.fullmatch(r"(?i)(field|column|columna|campo|col|[fvx])[ _]?1", first)) and begins_series(
-        first, others
-    )
+    is_first = re.fullmatch(r"(?i)(field|column|columna|campo|col|[fvx])[ _]?1", first) is not None
+    return is_first and begins_series(first, others)
 
 
 def usual_kinds(rows: Sequence[Cells], width: int) -> list[str]:
