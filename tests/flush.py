@@ -9,6 +9,8 @@ import pytest
 
 # What Django derives from the models, and would write again after each flush.
 _DERIVED = {"auth_permission", "django_content_type"}
+# Django does not know these. A row left in one would count against later tests, which would build their worlds anew.
+WITHOUT_MODEL = {"tequio_cache", "portal_words"}
 
 
 @pytest.fixture(autouse=True, scope="session")
@@ -22,7 +24,7 @@ def emptied_between_tests() -> Iterator[None]:
     def empty(_case: TransactionTestCase) -> None:
         tables = set(connection.introspection.django_table_names(only_existing=True, include_views=False)) - _DERIVED
         with guard.suspend(connection), transaction.atomic(), connection.cursor() as cursor:
-            for table in sorted(tables):
+            for table in sorted(tables | WITHOUT_MODEL):
                 cursor.execute(f'DELETE FROM "{table}"')
 
     with pytest.MonkeyPatch.context() as patch:
