@@ -350,7 +350,7 @@ def _take_spaces(read: _Read) -> None:
 def _take_blank(made: Loaded, is_empty: str) -> list[int]:
     """Take the rows out of the table in which every cell is empty by some condition, and return their numbers."""
     empty = [is_empty.format(engine.quote_name(column)) for column in made.columns]
-    if not made.connection.execute(f"SELECT 1 FROM data WHERE {empty[0]} LIMIT 1").fetchall():
+    if not made.connection.execute(f"SELECT 1 FROM data WHERE {' AND '.join(empty[:2])} LIMIT 1").fetchall():
         return []
     is_blank = " AND ".join(empty)
     ids = [row for (row,) in made.connection.execute(f"SELECT rowid FROM data WHERE {is_blank} ORDER BY 1").fetchall()]

@@ -8,6 +8,7 @@ breaks are mixed, the file is not plain and the careful reader takes it.
 from __future__ import annotations
 
 import bisect
+import io
 import re
 from dataclasses import dataclass, field
 from typing import Final
@@ -55,14 +56,15 @@ class Counter:
         if not count.is_plain:
             return
         outside = self._outside_quotes(block)
-        feeds = _count_byte(outside, b"\n") - 1  # but for the one that was put before it
+        _before, *lines = io.BytesIO(outside).readlines()  # several times faster than `split` or `count`
+        feeds = len(lines) - (not outside.endswith(b"\n"))
         if _QUOTE in outside and self._stray.search(outside):  # `in` is many times faster than any other search
             self._refuse("a quote in the middle of a cell")
         elif b"\0" in block:
             self._refuse("a NUL byte")
         elif self._is_mixed(outside, feeds):
             self._refuse("line breaks of several kinds")
-        self._count_blank(outside)
+        self._count_blank(lines)
         count.records += feeds
         self._is_ended = block.endswith(b"\n")
 
@@ -107,18 +109,12 @@ class Counter:
         self._breaks, before = kind, self._breaks
         return before is not None and before != kind
 
-    def _count_blank(self, outside: bytes) -> None:
-        doubled = b"\n\r\n" if self._breaks == b"\r\n" else b"\n\n"
-        first = re.search(doubled, outside)  # several times faster than `find`, where there is none
-        at, counted, records = first.start() if first else -1, 1, self.count.records
-        while at >= 0:
-            records += outside.count(b"\n", counted, at + 1)
-            counted = at + 1
-            self.count.blank.append(records + 1)
-            if len(self.count.blank) > self.most_blank:
-                self._refuse("very many blank lines")
-                return
-            at = outside.find(doubled, at + 1)
+    def _count_blank(self, lines: list[bytes]) -> None:
+        empty, blank = self._breaks or b"\n", self.count.blank
+        if empty in lines:
+            blank += (number for number, line in enumerate(lines, self.count.records + 1) if line == empty)
+        if len(blank) > self.most_blank:
+            self._refuse("very many blank lines")
 
     def _refuse(self, why: str) -> None:
         self.count.is_plain, self.count.why = False, self.count.why or why

@@ -69,6 +69,8 @@ class Local:
             yield
             return
         _ = self.sample  # both read it
+        # It takes the place of one of DuckDB's own, each of which compiles every pattern of a question again.
+        self.connection.execute(f"SET threads = {self._threads - 1}")
         with (
             self.connection.cursor() as cursor,
             ThreadPoolExecutor(1, initializer=setattr, initargs=(self._mine, "cursor", cursor)) as self._second,
@@ -78,6 +80,7 @@ class Local:
             finally:
                 self._second.shutdown(cancel_futures=True)
                 self._second = None
+        self.connection.execute(f"SET threads = {self._threads}")
 
     def begin[Done](self, work: Callable[[], Done]) -> Callable[[], Done]:
         """Return what waits for the end of some work. Without a second thread, it is done only then."""
