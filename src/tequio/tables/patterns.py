@@ -1,4 +1,4 @@
-"""Large regular expressions that few tables need: to compile one takes a millisecond (decision 0027)."""
+"""Regular expressions that are compiled at their first use: most tables need few of the hundreds (decision 0027)."""
 
 from __future__ import annotations
 

@@ -39,9 +39,9 @@ def find_codes(table: Loaded, language: Language, columns: Sequence[Column]) -> 
     if not found:
         return
     known = {code for codes in found.values() for code in codes if code < 0}
-    for one in columns:  # a negative code of the table is one also in a column that has nothing else, or seems of keys
+    for one in columns:  # a negative code of the table is one also where it stands once, alone, or among keys
         if one.name not in found and one.reading.kind in _NUMERIC and float(one.least or 0) in known:
-            found |= {one.name: codes} if (codes := _count_codes(table, language, one, least_others=0)) else {}
+            found |= {one.name: codes} if (codes := _count_codes(table, language, one, is_known=True)) else {}
     cells = sorted((rowid, code) for codes in found.values() for code, (_times, rowid) in codes.items())
     says = _(
         "%(n)s cells hold numbers that seem to stand for “no value” (%(codes)s). They stay as they are, and falsify "
@@ -69,7 +69,7 @@ def _may_have_codes(column: Column) -> bool:
 
 
 def _count_codes(
-    table: Loaded, language: Language, column: Column, least_others: int = _LEAST
+    table: Loaded, language: Language, column: Column, *, is_known: bool = False
 ) -> dict[float, tuple[int, int]]:
     """Return the codes of a column, each with how many cells have it, and the rowid of the first."""
     within = sorted(one for one in _CODES if float(column.least or 0) <= one <= float(column.most or 0))
@@ -82,7 +82,7 @@ def _count_codes(
     low = _FAR * min(least, 0)
     high = max(_FAR * most, _PRICES if Name.from_header(column.name).is_money else 0)
     codes = {code: (times, rowid) for code, times, rowid, *_ends in rows if code and not low <= code <= high}
-    return codes if others >= least_others and any(times > 1 for times, _rowid in codes.values()) else {}
+    return codes if is_known or (others >= _LEAST and any(times > 1 for times, _rowid in codes.values())) else {}
 
 
 def find_slides(table: Loaded, language: Language, columns: Sequence[Column]) -> Iterator[Finding]:

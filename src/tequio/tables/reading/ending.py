@@ -51,10 +51,12 @@ _FOOTER = compile_lazily(
 _FOOTNOTE = compile_lazily(
     r"\*|\d{1,2}/\s|\([\da-z]{1,2}\)\s|[a-z]/\s|[¹²³⁴⁵⁶⁷⁸⁹©]|Fuentes?\s+[A-Z]{3,}\b|\(?\d+ (?:rows?|filas?)\b"
 )
-_CALL = re.compile(r"(?:[a-zA-Z]|\d{1,2})/|/(?:[a-z]|\d{1,2})|\*{1,3}|[¹²³⁴⁵⁶⁷⁸⁹]/?")  # of a note, in a cell of its own
-_SUMMARY = re.compile(r"promedios?|medias?|medianas?|m[aá]ximos?|m[ií]nimos?|porcentajes?|%", re.IGNORECASE)
-_CITATION = re.compile(r", .*\b(?:19|20)\d\d\W*$|https?://|www\.")
-_NOTHING = re.compile(r"\$?\s*0+(?:[.,]0+)?\s*%?|\x1a")  # the second ends a file of DOS
+_LEGEND = compile_lazily(r"(?:[^\W\d_]\.?){1,4}: [^\W\d_]")  # “Ha: Hectárea”, above another footer
+# The call of a note, in a cell of its own.
+_CALL = compile_lazily(r"(?:[a-zA-Z]|\d{1,2})/|/(?:[a-z]|\d{1,2})|\*{1,3}|[¹²³⁴⁵⁶⁷⁸⁹]/?")
+_SUMMARY = compile_lazily(r"promedios?|medias?|medianas?|m[aá]ximos?|m[ií]nimos?|porcentajes?|%", re.IGNORECASE)
+_CITATION = compile_lazily(r", .*\b(?:19|20)\d\d\W*$|https?://|www\.")
+_NOTHING = compile_lazily(r"\$?\s*0+(?:[.,]0+)?\s*%?|\x1a")  # the second ends a file of DOS
 
 
 @dataclass(frozen=True)
@@ -86,7 +88,7 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
             if not is_column and all(data.is_parted(one) for _number, one in loose):
                 footers += dict(loose)
                 loose = []
-        elif (is_total := _is_total(cells, filled)) or data.is_footer(cells, filled):
+        elif (is_total := _is_total(cells, filled)) or data.is_footer(cells, filled) or (footers and _is_legend(cells)):
             if is_total and any(_is_nameless(one) for _number, one in loose):  # its name may stand for them too
                 break
             (totals if is_total else footers).append(number)
@@ -172,6 +174,11 @@ def _is_loose(cells: Cells, filled: Sequence[int], width: int) -> bool:
     if _SUMMARY.fullmatch(text_of(cells[filled[0]])) and all(kind_of(cells[at]) == "number" for at in filled[1:]):
         return True
     return len(filled) * 2 <= width and (_is_words(cells, filled) or (len(filled) == 1 and filled[0] > 1))
+
+
+def _is_legend(cells: Cells) -> bool:
+    first, *others = where_filled(cells)
+    return not others and bool(_LEGEND.match(text_of(cells[first])))
 
 
 def _is_nameless(cells: Cells) -> bool:

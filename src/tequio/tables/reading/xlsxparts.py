@@ -19,7 +19,7 @@ _MOST_SPANS = 200_000
 _MOST_LETTERS = 100_000_000  # of the addresses of one sheet
 _LONGEST_TAG = 1 << 16
 _TAG = re.compile(rb"<(?:[\w.-]+:)?(mergeCell|hyperlink)\s((?:[^<>\"']|\"[^<\"]*+\"|'[^<']*+')*+)>")
-_ATTRIBUTE = re.compile(r"""(?<![\w.-])(ref|id|location)\s*+=\s*+(?:"([^"]*+)"|'([^']*+)')""")
+_ATTRIBUTE = re.compile(r"""(?<![\w.-])(ref|id|location|tooltip)\s*+=\s*+(?:"([^"]*+)"|'([^']*+)')""")
 _RANGE = re.compile(r"\$?([A-Z]+)\$?(\d+)(?::\$?([A-Z]+)\$?(\d+))?")
 _ANCHORS = {"twoCellAnchor", "oneCellAnchor", "absoluteAnchor"}
 
@@ -70,6 +70,8 @@ def survey_sheet(package: Package, part: str, seen: GridSeen, copy: IO[bytes]) -
             place = html.unescape(said.get("location", ""))
             seen.links.is_expected = True
             seen.links.add(span, (address, f"#{place}") if place else (address,))
+        elif said.get("tooltip") and not said.get("location"):  # it leads nowhere: INEGI tells a figure's error so
+            seen.marks.add(COMMENT, span.top, span.left)
     _read_overlays(package, relations, seen.marks)
 
 

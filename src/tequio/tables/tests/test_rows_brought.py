@@ -103,6 +103,7 @@ ASIDE = {
     "a label below a blank line": ("a,b,c¶x,1,2¶y,3,4¶¶Dirección de Obras", {"footer-row": [5]}),
     "a label below a blank row": ("a,b¶x,1¶y,3¶,¶,Zona sur", {"footer-row": [5]}),
     "a source with a comma": ("a,b¶x,1¶y,3¶Fuente: INEGI, Censo, 2020", {"footer-row": [4]}),
+    "an abbreviation above the source": ("a,b¶x,1¶y,3¶Ha: Hectárea.,¶Fuente: SIAP,", {"footer-row": [4, 5]}),
     "signatures": ("a,b,c,d¶x,1,2,3¶y,3,4,5¶Elaboró,,Autorizó,¶Enlace,,Titular,", {"footer-row": [4, 5]}),
     "a total with a dash": ("a,b,c¶x,1,2¶y,3,4¶Total,4,-", {"totals-row": [4]}),
     "headings over numbers": ("edad,n¶Hombres,¶0,5¶1,6¶Mujeres,¶0,7¶1,8", {"section-row": [2, 5]}),

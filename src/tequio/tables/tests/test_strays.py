@@ -30,7 +30,8 @@ def test_codes_that_repeat_far_from_the_rest_are_told_once(tmp_path: Path) -> No
         "saldo": "-999 -999 -640 12 500 -3",
         "precio": "999 999 150 120 80 45",
         "puntos": "99 99 85 70 64 91",
-        "una vez": "-999 1 2 3 4 5",
+        "una vez": "-99 1 2 3 4 5",
+        "otra vez": "-999 1 2 3 4 5",
         "clave": "999 999 1 2 3 4",
         "sin medir": "-999 -999 -999 -999 -999 -999",
     }
@@ -38,7 +39,8 @@ def test_codes_that_repeat_far_from_the_rest_are_told_once(tmp_path: Path) -> No
 
     found = tell(tmp_path, "\n".join(map(",".join, rows)))["placeholder-numbers"]
 
-    assert (found.column, found.count, found.values["codes"]) == ("pobreza, edad, sin medir", 11, "-999, -888, 999")
+    assert found.column == "pobreza, edad, otra vez, sin medir"
+    assert (found.count, found.values["codes"]) == (12, "-999, -888, 999")
 
 
 @pytest.mark.slow

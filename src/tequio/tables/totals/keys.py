@@ -11,6 +11,7 @@ import re
 from collections.abc import Sequence
 
 from tequio.tables.mexico import inegi
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.totals import words
 from tequio.tables.totals.figures import Figures, Label
 
@@ -19,9 +20,10 @@ _LOCALITY = 2
 _BEFORE = r"(?:(?:clave|cve|id|cod|codigo|c|num|numero|no) ?(?:del? )?(?:la )?)?"
 _AFTER = r"(?: (?:federativa|inegi|id|clave|cve|o .*))?"
 _CALLED = [re.compile(f"{_BEFORE}(?:{one}){_AFTER}") for one in _LEVELS]
-_JOINED = re.compile(rf"{_BEFORE}(?:geo\w*|inegi|ent ?mun|{_LEVELS[1]}|{_LEVELS[2]})?(?: geo\w*)?{_AFTER}|code")
-_OF_MUNICIPALITY = re.compile(rf"{inegi.MUNICIPALITY}(?:[0-9]{{4}})?|[0-3][0-9]0{{3}}(?:[0-9]{{4}})?")
-_NAMES = re.compile(rf"\b(?:{'|'.join(_LEVELS[:3])}|nom\w*|lugar|alcaldia)\b")
+_JOINED = compile_lazily(rf"{_BEFORE}(?:geo\w*|inegi|ent ?mun|{_LEVELS[1]}|{_LEVELS[2]})?(?: geo\w*)?{_AFTER}|code")
+_OF_MUNICIPALITY = compile_lazily(rf"{inegi.MUNICIPALITY}(?:[0-9]{{4}})?|[0-3][0-9]0{{3}}(?:[0-9]{{4}})?")
+_NAMES = compile_lazily(rf"\b(?:{'|'.join(_LEVELS[:3])}|nom\w*|lugar|alcaldia)\b")
+_MEASURE = compile_lazily(r"(?:\w+ ){0,2}(?:indicador|variable)")  # one that only the whole has is no total
 _SMALL = r"localidades de (?:una|dos) viviendas?"
 
 
@@ -29,12 +31,13 @@ def find_by_keys(table: Figures) -> set[int]:
     """Return the rows whose key stands for a whole place, of which the table also has parts."""
     levels = _find_levels(table.labels)
     names = [one.cell for one in table.labels if _NAMES.search(one.called)]
+    measures = [one.cell for one in table.labels if _MEASURE.fullmatch(one.called) and not one.has_gaps]
     found: set[int] = set()
     for level, key in levels.items():
         is_total = f"{key} IN (0, 9998, 9999)" if level == _LOCALITY else f"{key} = 0"
         if not table.ask(f"SELECT 1 FROM data WHERE {is_total} LIMIT 1"):
             continue
-        above = ", ".join(one for at, one in levels.items() if at < level) or "0"
+        above = ", ".join([*measures, *(one for at, one in levels.items() if at < level)]) or "0"
         is_top = " AND ".join(f"{one} = 0" for at, one in levels.items() if at > level) or "true"
         rows = (
             f"SELECT rowid AS id, hash({above}) AS parent, {key} AS key, {is_total} AS is_total, {is_top} AS is_top, "

@@ -11,6 +11,7 @@ import pytest
 from openpyxl.comments import Comment
 from openpyxl.drawing.image import Image
 from openpyxl.styles import Font, PatternFill
+from openpyxl.worksheet.hyperlink import Hyperlink
 from PIL import Image as Picture
 
 from tequio.tables.reading import workbook
@@ -62,6 +63,14 @@ def test_cells_that_share_a_formula_have_each_their_address(tmp_path: Path) -> N
     sheet = workbook.read(raw_xlsx(tmp_path / "x", row(1, "Obra", "", "Acta") + "".join(rows)))
 
     assert [cells[2] for _number, cells in sheet.rows] == [f"a/o{n}" for n in range(2, 1200)]
+
+
+def test_the_tip_of_a_link_that_leads_nowhere_is_a_comment(tmp_path: Path) -> None:
+    def change(sheet: Any) -> None:
+        sheet["B2"].hyperlink = Hyperlink("B2", tooltip="CV%: 1.1; ERROR: 0.4")
+        sheet["C3"].hyperlink = Hyperlink("C3", location="Actas!A1", tooltip="Ir")
+
+    assert list_losses(workbook.read(workbook_of(tmp_path / "x", ROWS, change))) == {"cell-comments": ["B2"]}
 
 
 def test_a_merged_link_holds_for_its_rows_and_that_of_a_footer_makes_no_column(tmp_path: Path) -> None:

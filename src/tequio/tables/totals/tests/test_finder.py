@@ -30,6 +30,8 @@ TABLES = {
     "a total above and subtotals below": "z,m,n¶>Todo,,1675¶N,a,276¶N,b,455¶>N,,731¶S,c,402¶S,d,542¶>S,,944",
     "a decimal comma": "c,n¶>OBRA,1.500;25¶calle,1.000;20¶pozo,500;05¶>AGUA,730;5¶red,700¶cloro,30;5",
     "keys beside rates": "cve_ent,cve_mun,tasa¶>00,000,4.1¶>01,000,3.2¶01,001,2.5¶01,002,7¶01,999,1¶99,999,2",
+    "an indicator of the state alone": "cve_mun,municipio,indicador,n¶>0,Estatal,Partos,9¶0,Estatal,Camas,740"
+    "¶1,Abasolo,Partos,5¶2,Acámbaro,Partos,3",
     "whole keys that lost a zero": "cvegeo,tasa¶>0,4.1¶>1000,3.2¶1001,2.5¶1002,7¶>14000,5¶14001,6¶14039,4",
     "the census by locality": "ENTIDAD,MUN,LOC,NOM_LOC,POBTOT¶>31,000,0000,Total de la Entidad,65"
     "¶>31,000,9998,Localidades de una vivienda,3¶>31,001,0000,Total del Municipio,65¶31,001,0001,Abalá,62"
