@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Mapping, Sequence
 from contextlib import nullcontext
 from dataclasses import dataclass, replace
@@ -19,6 +18,7 @@ from tequio.tables.kinds.written import Habits
 from tequio.tables.loading import Loaded
 from tequio.tables.masking import mask_findings
 from tequio.tables.mexico.lists import LISTS
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.personal import findings as personal
 from tequio.tables.personal.scan import begin_scan
 from tequio.tables.personal.suspicion import Suspicion
@@ -38,7 +38,7 @@ _LEAST_NUMBERS = 20
 _MOST_FAR = 0.01  # of a column
 _SHORT = 40  # characters
 _MOST_CELLS = 1_500_000  # beyond them each question keeps all threads busy, and two at once only take more memory
-_WRONG_DAY = re.compile(r"[0-9]{1,2}/[0-9]{1,2}/[0-9]{2,4}")
+_WRONG_DAY = compile_lazily(r"[0-9]{1,2}/[0-9]{1,2}/[0-9]{2,4}")
 _DOT = "•"
 _DECLARED = Habits(".", Order.DAY_FIRST)  # how the transparency formats write numbers and days
 

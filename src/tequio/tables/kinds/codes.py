@@ -9,17 +9,18 @@ from collections.abc import Collection, Sequence
 from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import SHORTENED
 from tequio.tables.kinds.written import Guess, Remark, Written, as_text
+from tequio.tables.patterns import compile_lazily
 
 _MOST_EXACT = 15  # digits that a spreadsheet keeps
 _LONG = 9  # digits, the same number in every cell
 _MOSTLY = 0.9
 _ENOUGH = 5  # different cells, so that what they share is no chance
-_ZERO = re.compile(r"[-+]?0[0-9][0-9., ]*")
-_GROUPED = re.compile(r"9{1,3}(?:([. ])[09]99)(?:\1[09]99)*")
-_DIALLED = re.compile(r"\+[09 ]{10,}")
-_OUTLINE = re.compile(r"9{1,4}(\.9{1,2})?")
-_DEEPER = re.compile(r"9{1,2}(\.9{1,2}){2,}\.?")
-_PERIODS = re.compile(r"(19|20)\d\d\.(0[1-9]|1[0-2])|(0?[1-9]|1[0-2])\.(19|20)\d\d")
+_ZERO = compile_lazily(r"[-+]?0[0-9][0-9., ]*")
+_GROUPED = compile_lazily(r"9{1,3}(?:([. ])[09]99)(?:\1[09]99)*")
+_DIALLED = compile_lazily(r"\+[09 ]{10,}")
+_OUTLINE = compile_lazily(r"9{1,4}(\.9{1,2})?")
+_DEEPER = compile_lazily(r"9{1,2}(\.9{1,2}){2,}\.?")
+_PERIODS = compile_lazily(r"(19|20)\d\d\.(0[1-9]|1[0-2])|(0?[1-9]|1[0-2])\.(19|20)\d\d")
 _SLIPS = 0.02  # of a column of codes: so few may be shorter still
 _WIDTHS = {  # of INEGI's keys
     (key, what): width

@@ -10,6 +10,7 @@ from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import Kind, Order, Reading
 from tequio.tables.kinds.values import NotAValue, moment_of
 from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
+from tequio.tables.patterns import compile_lazily
 
 DAY_FIRST = r" *(1[3-9]|[23][0-9])[-/. ](0?[1-9]|1[0-2])[-/. ][0-9]{2}.*"
 MONTH_FIRST = r" *(0?[1-9]|1[0-2])[-/. ](1[3-9]|[23][0-9])[-/. ][0-9]{2}.*"
@@ -17,8 +18,8 @@ OTHER_ORDER = {Order.DAY_FIRST: MONTH_FIRST, Order.MONTH_FIRST: DAY_FIRST}
 SERIAL = r"[1-6][0-9]{4}([.,][0-9]+)?"  # 1927 to 2091, as a spreadsheet counts days
 # What systems write in a column of days where there is none, and is no day itself. A spreadsheet's zero is 1900-01-00.
 DAY_NOUGHT = "(1900-01-00|0?0[-/]0?1[-/](19)?00|0?1/0?0/(19)?00)( .*)?"
-_PARTED = re.compile(r"[ _09]*[-/.][ _09]*[-/.]")
-_NO_DAY = re.compile(
+_PARTED = compile_lazily(r"[ _09]*[-/.][ _09]*[-/.]")
+_NO_DAY = compile_lazily(
     r"^ *(?:(?:([089])\1{3}[-/.]\1\1[-/.]\1\1|([089])\2[-/.]\2\2[-/.]\2\2(?:\2\2)?)(?:[ T][09:.]+)?"
     rf"|{DAY_NOUGHT}|[ _]*/[ _]*/[ _]*) *$",
     re.MULTILINE,
@@ -26,20 +27,20 @@ _NO_DAY = re.compile(
 _DAY_ZERO = date(1899, 12, 30)
 _MANY_DAYS, _MANY_MONTHS = 25, 4  # that fall so by chance in fewer than one column of 4,000
 _PROBES, _MORE_PROBES = 3, 200  # cells of a shape that are read; and where they disagree
-_MAY_BE = re.compile(r"[09][^09]+[09]")
-_ISO = re.compile("9999-[09]9-[09]9")
-_CLOCK = re.compile(r"[09]:[09]9")
-_IN_NUMBERS = re.compile(r"\s*[09]{1,2}([-/. ])[09]{1,2}\1([09]{4}|[09]{2})(?![09]).*")
-_THREE_SHORT = re.compile(r"\s*(?:[09]{1,2}[-/. ]+){2}[09]{2}\s*")  # also with a slip between them
-_SHORT_YEAR = re.compile(r"[^09]*[09]{1,2}[^09:]+([09]{1,2}[^09:]+)?[09]{2}(?![09:])([ ,T].*:.*)?\s*")
-_PAIRS = re.compile(r"^ *(\d\d?)[-/. ](\d\d?)", re.MULTILINE)
-_IN_WORDS = re.compile(r"[^:]*[a-zA-Z]{3}")
-_OFFSET = re.compile(r":.*(Z|UTC|GMT|[-+][09]{2}(:?[09]{2})?)\s*\Z", re.IGNORECASE)
-_NO_OFFSET = re.compile(r"(Z|UTC|GMT|[-+]00(:?00)?)\s*\Z", re.IGNORECASE)
-_ZONE_WORD = re.compile(r":.*[^a-z](?!utc|gmt|hrs|hora)[a-z]{3,4}\s*\Z", re.IGNORECASE)
-_SPAN = re.compile(r" (\d\d?:\d\d) ?-(\d\d:\d\d)\s*\Z")
-_YEAR = re.compile(r"[^:]*?\b([0-9]{4})\b")
-_TOO_FINE = re.compile(r":\d\d[.,]\d{6}0*[1-9]")
+_MAY_BE = compile_lazily(r"[09][^09]+[09]")
+_ISO = compile_lazily("9999-[09]9-[09]9")
+_CLOCK = compile_lazily(r"[09]:[09]9")
+_IN_NUMBERS = compile_lazily(r"\s*[09]{1,2}([-/. ])[09]{1,2}\1([09]{4}|[09]{2})(?![09]).*")
+_THREE_SHORT = compile_lazily(r"\s*(?:[09]{1,2}[-/. ]+){2}[09]{2}\s*")  # also with a slip between them
+_SHORT_YEAR = compile_lazily(r"[^09]*[09]{1,2}[^09:]+([09]{1,2}[^09:]+)?[09]{2}(?![09:])([ ,T].*:.*)?\s*")
+_PAIRS = compile_lazily(r"^ *(\d\d?)[-/. ](\d\d?)", re.MULTILINE)
+_IN_WORDS = compile_lazily(r"[^:]*[a-zA-Z]{3}")
+_OFFSET = compile_lazily(r":.*(Z|UTC|GMT|[-+][09]{2}(:?[09]{2})?)\s*\Z", re.IGNORECASE)
+_NO_OFFSET = compile_lazily(r"(Z|UTC|GMT|[-+]00(:?00)?)\s*\Z", re.IGNORECASE)
+_ZONE_WORD = compile_lazily(r":.*[^a-z](?!utc|gmt|hrs|hora)[a-z]{3,4}\s*\Z", re.IGNORECASE)
+_SPAN = compile_lazily(r" (\d\d?:\d\d) ?-(\d\d:\d\d)\s*\Z")
+_YEAR = compile_lazily(r"[^:]*?\b([0-9]{4})\b")
+_TOO_FINE = compile_lazily(r":\d\d[.,]\d{6}0*[1-9]")
 
 
 def find_placeholders(written: Written) -> set[str]:

@@ -21,16 +21,17 @@ from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import SHORTENED, WRAPPED, Kind, Reading
 from tequio.tables.kinds.words import YES_NO, fold_text
 from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text
+from tequio.tables.patterns import compile_lazily
 
 __all__ = ["LEAST", "Guess", "guess", "is_of_keys", "judge"]
 
 LEAST = 0.9
 _MOSTLY = 0.6  # of a column of text: so many days in it are worth a word
 _LONGEST_WORD = 30
-_DIGIT = re.compile("[09]")
-_UNSEEN = re.compile(unseen.UNSEEN)
-_MAY_BE_ODD = re.compile(f"['$€{unseen.SPACES}{unseen.WITHOUT_WIDTH}]")
-_KEY = re.compile("[A-Z./_-]*[09][09A-Z./_-]*( [09]+)*")
+_DIGIT = compile_lazily("[09]")
+_UNSEEN = compile_lazily(unseen.UNSEEN)
+_MAY_BE_ODD = compile_lazily(f"['$€{unseen.SPACES}{unseen.WITHOUT_WIDTH}]")
+_KEY = compile_lazily("[A-Z./_-]*[09][09A-Z./_-]*( [09]+)*")
 _NO_ANSWERS = frozenset(nines + last for nines in ("9", "99", "999") for last in "789")
 _DAYS = (Kind.DATE, Kind.DATETIME)
 

@@ -6,6 +6,7 @@ import re
 from dataclasses import dataclass
 
 from tequio.tables.kinds.words import fold_text
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import strip_parent
 
 
@@ -41,7 +42,7 @@ _HAPPENING = _EVENT | _words(
     "actualizado modificado created updated modified start end desde hasta plazo limite"
 )
 _AREA = _words("municipio muni mun mpio comuna canton distrito parroquia localidad cut ine inegi dane")
-_GLUED = re.compile(
+_GLUED = compile_lazily(
     r"\b(codigo(?!s\b)|cve(?!geo\b)|cod(?=mun|post|prov|dep|dpto|ent|dis|loc|reg|com|ine)|clave(?=mun|ent|loc)|ruc(?=....))"
 )
 _ABOUT = _words("de del por con sin en a la el")

@@ -12,6 +12,7 @@ from tequio.tables.kinds.reading import MOST_DIGITS, SHORTENED, Kind, Reading
 from tequio.tables.kinds.signs import Around
 from tequio.tables.kinds.values import NotAValue, digits_of
 from tequio.tables.kinds.written import Guess, Habits, Remark, Written, as_text, escape
+from tequio.tables.patterns import compile_lazily
 
 Marks = tuple[str, str]  # before decimals, between thousands
 Parts = Mapping[str, tuple[str, Around]]  # by shape
@@ -23,9 +24,9 @@ _MARKS: tuple[Marks, ...] = (
     (",", "."),
     *((decimal, group) for group in " \u00a0\u202f'" for decimal in ".,"),
 )
-_EXPONENT = re.compile(r"[eE][-+]?[0-9]+")
-_EITHER = re.compile(r"9{1,3}([.,])999")
-_CREDIT = re.compile(r"(.*?) ?(?:CR|DR|DB|Cr|Dr|cr)\.? *")
+_EXPONENT = compile_lazily(r"[eE][-+]?[0-9]+")
+_EITHER = compile_lazily(r"9{1,3}([.,])999")
+_CREDIT = compile_lazily(r"(.*?) ?(?:CR|DR|DB|Cr|Dr|cr)\.? *")
 _SIGN = f"[{signs.MINUS}+()]"
 _SLIPS, _SLIPPED = 3, 0.03  # different cells, and their share: fewer may be slips of the finger
 _MOSTLY = 0.6  # of a column of text: so many numbers in it are worth a word
@@ -35,7 +36,7 @@ _FIXED = 3  # decimals up to which their number is a way of writing
 _MANY = 20  # different cells with three digits after a mark: of decimals, some would have fewer
 _ANSWERS, _ANSWERED = 3, 0.005  # cells with one word, and their share: that is an answer, and no slip
 # What says something although it is no number: a house, a bound, a span.
-_TELLING = re.compile(
+_TELLING = compile_lazily(
     r"s/?n|s\.n\.?|sin n[uú]mero|[09]+[ -]*([a-z]|bis|ter|(int|depto|local|lote|lt)\b.*)|([a-z]|km|lote|lt|mz)[ .-]*9+"
     r"|([<>≤≥]=?|m[aá]s de|menos de) ?[09.,]+|[09]+ ?(\+|[yo] m[aá]s)|[09]+ ?(-|a) ?[09]+",
     re.IGNORECASE,

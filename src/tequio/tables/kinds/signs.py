@@ -8,6 +8,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 
 from tequio.tables.kinds.words import fold_text
+from tequio.tables.patterns import compile_lazily
 
 PERCENT, PESO, DOLLAR = "%", "$", "USD"
 HOME = "MXN"
@@ -39,10 +40,10 @@ _UNITS = {
     "%": PERCENT,
 }
 _LETTERS = ("q", "q.", "l", "l.")  # “Q1” is a quarter, “5 L” are litres
-_PARTS = re.compile(r"([^0-9]*?)([.,]?[0-9](?:[0-9.,'´’ \u00a0\u202f]*[0-9])?(?:[eE][-+]?[0-9]{1,3})?)([^0-9]*)")
-_BEFORE = re.compile(rf"\s*([{MINUS}+(]?)\s*([^{MINUS}+(\s]*)\s*(\$?)\s*([{MINUS}+(]?)\s*")
-_AFTER = re.compile(rf"\s*([{MINUS}+)]?)\s*([^{MINUS}+)\s]*)\s*([{MINUS}+)]?)\s*")
-_NOUGHT = re.compile(rf"\s*(?:(?:MX|US)?\$|€)\s*[{MINUS}]{{1,2}}\s*|\s*[{MINUS}]\s*€\s*")
+_PARTS = compile_lazily(r"([^0-9]*?)([.,]?[0-9](?:[0-9.,'´’ \u00a0\u202f]*[0-9])?(?:[eE][-+]?[0-9]{1,3})?)([^0-9]*)")
+_BEFORE = compile_lazily(rf"\s*([{MINUS}+(]?)\s*([^{MINUS}+(\s]*)\s*(\$?)\s*([{MINUS}+(]?)\s*")
+_AFTER = compile_lazily(rf"\s*([{MINUS}+)]?)\s*([^{MINUS}+)\s]*)\s*([{MINUS}+)]?)\s*")
+_NOUGHT = compile_lazily(rf"\s*(?:(?:MX|US)?\$|€)\s*[{MINUS}]{{1,2}}\s*|\s*[{MINUS}]\s*€\s*")
 
 
 @dataclass(frozen=True, slots=True)

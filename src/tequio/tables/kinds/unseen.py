@@ -10,6 +10,7 @@ from itertools import combinations
 
 from tequio.kit.tongue import Phrase
 from tequio.kit.tongue import gettext_noop as _
+from tequio.tables.patterns import compile_lazily
 
 SOFT_HYPHEN = "\u00ad"
 SPACES = "\u00a0\u2000\u2001\u2002\u2003\u2004\u2005\u2006\u2007\u2008\u2009\u200a\u202f\u205f\u3000"
@@ -19,7 +20,7 @@ WITHOUT_WIDTH = f"{SOFT_HYPHEN}\u180e\u200b\u200c\u200d\u2060\ufeff{_DIRECTIONS}
 UNSEEN = f"[{SPACES}{WITHOUT_WIDTH}]"
 # The apostrophe by which a spreadsheet is told that a code or a number is text. Python, RE2 and Java read it alike.
 MARKED = "'[-−–+$€(A-Z./]*(?: [-(]?)?[0-9][^']*"
-_MARKED = re.compile(MARKED)
+_MARKED = compile_lazily(MARKED)
 _PLAIN = str.maketrans(SPACES, " " * len(SPACES), WITHOUT_WIDTH)
 _TWINS = str.maketrans(
     "АВЕКМНОРСТХУІЈЅаеорсухіјѕΑΒΕΖΗΙΚΜΝΟΡΤΥΧο‐‑‒–−’", "ABEKMHOPCTXYIJSaeopcyxijsABEZHIKMNOPTYXo-----'"

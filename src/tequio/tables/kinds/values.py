@@ -14,10 +14,10 @@ from tequio.tables.patterns import compile_lazily
 
 Value = str | int | Decimal | date | datetime | bool | None
 
-_SIGNS = re.compile(r"\$|€|%|\b(?:mxn|m\.?n\.?|usd|pesos)(?=\W|\d|\Z)|\s", re.IGNORECASE)
-_BARE = re.compile(r"[-+]?(?:\d+(?:\.\d*)?|\.\d+)")
+_SIGNS = compile_lazily(r"\$|€|%|\b(?:mxn|m\.?n\.?|usd|pesos)(?=\W|\d|\Z)|\s", re.IGNORECASE)
+_BARE = compile_lazily(r"[-+]?(?:\d+(?:\.\d*)?|\.\d+)")
 _MILLIONS = compile_lazily(rf"[{MILLIONS}](?=[0-9]{{3}},[0-9]{{3}}\Z)")
-_POWER = re.compile(r"[eE]([-+]?)[0-9]{1,3}\Z")
+_POWER = compile_lazily(r"[eE]([-+]?)[0-9]{1,3}\Z")
 PIVOT = 50  # years of two digits from here on are of the last century
 _CLOCK = compile_lazily(
     r"(?P<hour>\d{1,2}):(?P<minute>\d{2})(?::(?P<second>\d{2})(?:[.,](?P<fraction>\d+))?)?"
@@ -26,7 +26,7 @@ _CLOCK = compile_lazily(
     r"(?: ?(?:Z|[A-Z]{3,4}|(?:UTC|GMT)?(?P<east>[-+])(?P<hours>[01]\d)(?::?(?P<minutes>[0-5]\d))?))?",
     re.IGNORECASE,
 )
-_WEEKDAY = re.compile(r"(?P<name>[a-z]{3,9})\.?,? +(?=\d)(?!\d+, \d{4})")  # “Mar 5, 2021” is in March
+_WEEKDAY = compile_lazily(r"(?P<name>[a-z]{3,9})\.?,? +(?=\d)(?!\d+, \d{4})")  # “Mar 5, 2021” is in March
 # In lower case, without accents and without a weekday before them.
 _DAYS = tuple(
     re.compile(shape)

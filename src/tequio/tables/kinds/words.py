@@ -6,6 +6,8 @@ import re
 import unicodedata
 from itertools import filterfalse
 
+from tequio.tables.patterns import compile_lazily
+
 # "S/D" is "sin dato", "N/D" "no disponible": how offices write that they do not know.
 MISSING = frozenset(
     {
@@ -74,7 +76,7 @@ MISSING = frozenset(
         "s/f",
     }
 )
-_ABBREVIATED = re.compile(r"(?:n[ ./]{0,3}[ad]|s[ ./]{0,3}d|n ?[./] ?e|s ?/ ?[if]) ?\.?")  # “N. D.”, “S / D”
+_ABBREVIATED = compile_lazily(r"(?:n[ ./]{0,3}[ad]|s[ ./]{0,3}d|n ?[./] ?e|s ?/ ?[if]) ?\.?")  # “N. D.”, “S / D”
 _BEGINNINGS = {one[:2] for one in MISSING}  # few other words have them
 NULL = "\\N"  # as MySQL and PostgreSQL export it: never a word of anybody's
 # Words that say the same. Those of _ANSWERS also say why there is no value, which an empty cell does not.

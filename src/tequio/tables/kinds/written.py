@@ -13,11 +13,12 @@ from dataclasses import dataclass, field
 from functools import cached_property
 
 from tequio.tables.kinds.reading import TEXT, Order, Reading
+from tequio.tables.patterns import compile_lazily
 
 LONGEST = 80  # characters of a number or a day
 _PART = b"\xfe"  # neither this byte nor the next stands in UTF-8
 _ZERO = b"\xff"
-_FIRST_ZERO = re.compile(rb"0(?<![0-9.,]0)")
+_FIRST_ZERO = compile_lazily(rb"0(?<![0-9.,]0)")
 _NINES = bytes.maketrans(b"012345678" + _ZERO, b"9999999990")
 
 

@@ -45,11 +45,13 @@ NAMED = (
     + r"(?: de [A-Z])?"
 )  # fmt: skip
 
-_ENDS_IN_DATE = re.compile(r" de (?:" + _MONTHS + r")$")
-_MARKED = re.compile(_MARK + r" *[0-9]")
-_YEAR = re.compile(r"(?<![#0-9])(?<![.°º] )\b(?:19|20)[0-9]{2}$")
-_ROAD = re.compile(r"\b(?:[Kk]m|KM|[Kk]il[óo]metro|[Tt]ramo|[Cc]arretera)\b")
-_UNIT = re.compile(r"^(?:Direcci[óo]n|Secretar[íi]a|Subdirecci[óo]n|Coordinaci[óo]n|Unidad|[ÁA]rea)\b", re.IGNORECASE)
+_ENDS_IN_DATE = compile_lazily(r" de (?:" + _MONTHS + r")$")
+_MARKED = compile_lazily(_MARK + r" *[0-9]")
+_YEAR = compile_lazily(r"(?<![#0-9])(?<![.°º] )\b(?:19|20)[0-9]{2}$")
+_ROAD = compile_lazily(r"\b(?:[Kk]m|KM|[Kk]il[óo]metro|[Tt]ramo|[Cc]arretera)\b")
+_UNIT = compile_lazily(
+    r"^(?:Direcci[óo]n|Secretar[íi]a|Subdirecci[óo]n|Coordinaci[óo]n|Unidad|[ÁA]rea)\b", re.IGNORECASE
+)
 _NOT_A_HOUSE = compile_lazily(
     r"\b(?:calle|avenida|av\.?|andador|privada|cerrada|circuito|camino|lote|manzana|mz|piso|planta|local|secci[óo]n"
     r"|distrito|zona|etapa|sector|c\.?p\.?|postal|km|a[ñn]o|de|del|tel\.?),? +[0-9]+[A-Za-z]?$| de [A-Z]$",

@@ -11,12 +11,13 @@ from typing import NamedTuple
 
 from tequio.kit.text import fold
 from tequio.tables.mexico.inegi import BY_KEY, STATES
+from tequio.tables.patterns import compile_lazily
 
 COUNTRY = "00"
 _STATE_KEYS = {fold(name): state.key for state in STATES for name in (state.name, state.short.strip("."), *state.also)}
-_STATE_TITLE = re.compile(r"^(gobierno (del|de la|de) )?(estado (libre y soberano )?de )?")
-_TITLE = re.compile(r"^(municipio|alcaldia|ayuntamiento) (de )?")
-_ARTICLE_LAST = re.compile(r"^([^,]*), ?(el|la|los|las)$")
+_STATE_TITLE = compile_lazily(r"^(gobierno (del|de la|de) )?(estado (libre y soberano )?de )?")
+_TITLE = compile_lazily(r"^(municipio|alcaldia|ayuntamiento) (de )?")
+_ARTICLE_LAST = compile_lazily(r"^([^,]*), ?(el|la|los|las)$")
 _SHORT = {"gral": "general", "dr": "doctor", "sta": "santa", "sn": "san", "cd": "ciudad"}
 
 

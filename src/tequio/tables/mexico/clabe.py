@@ -9,14 +9,14 @@ it right by chance, so it alone proves little.
 
 from __future__ import annotations
 
-import re
 from operator import mul
 
 from tequio.tables.mexico.shape import compact
+from tequio.tables.patterns import compile_lazily
 
 HEADER = r"\bclabes?\b|\bcuentas? (interbancarias?|clabe|bancarias?)\b|\bclave (bancaria|interbancaria)\b"
 SHAPE = r"\b[0-9]{3}[ -]?[0-9]{3}[ -]?[0-9]{11}[ -]?[0-9]\b"
-_DIGITS = re.compile(r"[0-9]{18}")
+_DIGITS = compile_lazily(r"[0-9]{18}")
 _WEIGHTS = (3, 7, 1) * 6
 
 # Banks, brokers and other participants of the SPEI that have given out accounts, those that closed among them.

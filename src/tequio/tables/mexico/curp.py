@@ -8,11 +8,10 @@ HEGG560427MVZRRL04
 
 from __future__ import annotations
 
-import re
-
 from tequio.tables.mexico.digits import find_number
 from tequio.tables.mexico.inegi import STATES
 from tequio.tables.mexico.shape import compact, is_date
+from tequio.tables.patterns import compile_lazily
 
 HEADER = r"\bcurps?\b|\bclave unica (de|del) (registro|poblacion)\b"
 BORN_ABROAD = "NE"
@@ -23,7 +22,7 @@ SHAPE = (
     r"\b[A-Za-z]{4}[ -]?[0-9]{2}[01][0-9][0-3][0-9][ -]?[HMXhmx](?:" + _CODES + r")"
     r"[B-DF-HJ-NP-TV-Zb-df-hj-np-tv-z]{3}[ -]?[0-9A-Za-z][0-9]\b"
 )
-_WHOLE = re.compile(SHAPE)
+_WHOLE = compile_lazily(SHAPE)
 
 
 def has_shape(text: str) -> bool:

@@ -8,16 +8,15 @@ HRGRJN82050602H900
 
 from __future__ import annotations
 
-import re
-
 from tequio.tables.mexico.shape import compact, is_date
+from tequio.tables.patterns import compile_lazily
 
 HEADER = (
     r"\bclaves? (de )?elector(al|es)?\b|\b(credencial|clave|numero|num|no|folio) (de(l)? )?(ine|ife)\b"
     r"|^(ine|ife)$|\bcredencial (para votar|de elector)\b"
 )
 SHAPE = r"\b[A-Za-z]{6}[0-9]{2}[01][0-9][0-3][0-9][0-9]{2}[HMhm][0-9]{3}\b"
-_WHOLE = re.compile(SHAPE)
+_WHOLE = compile_lazily(SHAPE)
 BORN_ABROAD = frozenset({"87", "88"})
 
 

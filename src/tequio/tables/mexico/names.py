@@ -8,7 +8,6 @@ María Guadalupe Ñáñez López · PÉREZ LÓPEZ JUAN · Pérez, Juan
 
 from __future__ import annotations
 
-import re
 import unicodedata
 from collections.abc import Sequence
 
@@ -23,6 +22,7 @@ from tequio.tables.mexico.name_words import (
     PARTICLES,
     SURNAMES,
 )
+from tequio.tables.patterns import compile_lazily
 
 HEADER = (
     r"^nombres?( completo| y apellidos?| \(?s\)?)?$|\bapellidos?\b|\b(primer|segundo) apellido\b|\b(paterno|materno)\b"
@@ -69,9 +69,9 @@ NAMESAKE = (
 )
 HINT = "^ *" + _WORD + "(?:,? (?:" + _WORD + "|[deloasy]{1,3}))+ *$|" + _BEFORE + "[" + _CAPITAL + "]"
 
-_ANNOUNCED = re.compile(_BEFORE)
-_NOT_LETTERS = re.compile(r"[^a-z]+")
-_HAS_DIGIT = re.compile(r"[0-9]")
+_ANNOUNCED = compile_lazily(_BEFORE)
+_NOT_LETTERS = compile_lazily(r"[^a-z]+")
+_HAS_DIGIT = compile_lazily(r"[0-9]")
 ENOUGH = 0.9  # a given name and a surname: believed wherever it stands
 SOME = 0.3  # believed in a column that says to hold names
 

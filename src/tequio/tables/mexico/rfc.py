@@ -8,10 +8,9 @@ GODE561231GR8   MAB9307148T4
 
 from __future__ import annotations
 
-import re
-
 from tequio.tables.mexico.digits import find_number
 from tequio.tables.mexico.shape import compact, is_date
+from tequio.tables.patterns import compile_lazily
 
 HEADER = r"\brfcs?\b|\bregistro federal (de|del) (los )?(contribuyentes?|causantes?)\b"
 PUBLIC = "XAXX010101000"  # sales to whoever does not say who she is
@@ -27,9 +26,9 @@ COMPANY = _FIRST + r"[A-Za-z&Ññ]{2}" + _DAY + _SERIAL
 WITHOUT_SERIAL = _FIRST + r"[A-Za-z&Ññ]{3}" + _DAY + r"\b"
 SHAPE = _FIRST + r"[A-Za-z&Ññ]{2,3}" + _DAY + _SERIAL
 
-_PERSON = re.compile(r"[A-Z&Ñ]{4}[0-9]{6}(?:[0-9A-Z]{2}[0-9A])?")
-_COMPANY = re.compile(r"[A-Z&Ñ]{3}[0-9]{6}[0-9A-Z]{2}[0-9A]")
-_ISSUED_SERIAL = re.compile(r"[1-9A-Z][1-9A-Z][0-9A]")
+_PERSON = compile_lazily(r"[A-Z&Ñ]{4}[0-9]{6}(?:[0-9A-Z]{2}[0-9A])?")
+_COMPANY = compile_lazily(r"[A-Z&Ñ]{3}[0-9]{6}[0-9A-Z]{2}[0-9A]")
+_ISSUED_SERIAL = compile_lazily(r"[1-9A-Z][1-9A-Z][0-9A]")
 
 
 def is_person(text: str) -> bool:

@@ -7,12 +7,13 @@ only classes, counts, plain groups and \\b: no look-around and no back-reference
 from __future__ import annotations
 
 import datetime
-import re
 import unicodedata
 
-_SEPARATORS = re.compile(r"[\s._-]+")
-_NOT_A_WORD = re.compile(r"[^0-9a-z]+")
-_HUMP = re.compile(r"(?<=[a-záéíóúüñ])(?=[A-ZÁÉÍÓÚÜÑ])|(?<=[A-Za-z])(?=[0-9])")
+from tequio.tables.patterns import compile_lazily
+
+_SEPARATORS = compile_lazily(r"[\s._-]+")
+_NOT_A_WORD = compile_lazily(r"[^0-9a-z]+")
+_HUMP = compile_lazily(r"(?<=[a-záéíóúüñ])(?=[A-ZÁÉÍÓÚÜÑ])|(?<=[A-Za-z])(?=[0-9])")
 
 
 def whole(shape: str) -> str:

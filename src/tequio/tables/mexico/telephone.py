@@ -11,6 +11,8 @@ from __future__ import annotations
 
 import re
 
+from tequio.tables.patterns import compile_lazily
+
 HEADER = (
     r"\btel(efonos?|efonic[oa]s?|s|f)?\b|\bcel(ular(es)?|s)?\b|\bmovil(es)?\b|\bwhats ?(app)?\b|\bfax\b|\bconmutador\b"
     r"|\b(numero|num|no) (de )?(contacto|telefono)\b|\bphone\b|\bfono\b|\btlf\b|\bmobile\b"
@@ -35,9 +37,9 @@ TOLD = (
 ) + SHAPE
 HINT = r"[A-Za-z+(][ .:#+(]*(?:[0-9][ .()-]*){9}|[0-9]{2}[ -][0-9]{3,4}[ -][0-9]{4}"
 
-_PUNCTUATION = re.compile(r"[\s().+-]+")
-_NATIONAL = re.compile(r"(?:521?|01|044|045)?([2-9][0-9]{9})")
-_TOLD_WORD = re.compile(r"^[^0-9+(]+")
+_PUNCTUATION = compile_lazily(r"[\s().+-]+")
+_NATIONAL = compile_lazily(r"(?:521?|01|044|045)?([2-9][0-9]{9})")
+_TOLD_WORD = compile_lazily(r"^[^0-9+(]+")
 
 
 def national(text: str) -> str:

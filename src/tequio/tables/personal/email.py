@@ -5,7 +5,7 @@ Source: RFC 5321 for the shape, as people use it: no quotes, no comments, a doma
 
 from __future__ import annotations
 
-import re
+from tequio.tables.patterns import compile_lazily
 
 HEADER = r"\b(correos?|e ?mails?|mails?)\b|\bdireccion electronica\b"
 SHAPE = (
@@ -14,9 +14,9 @@ SHAPE = (
 )
 # Unless two points meet in it, what stands before the @ decides nothing.
 ALIKE = (r"^[^.@]+(?:\.[^.@]+)*@", "a@")
-_WHOLE = re.compile(SHAPE)
+_WHOLE = compile_lazily(SHAPE)
 # All under gob.mx and its like is a public body's; so are the autonomous bodies that have a domain of their own.
-_OFFICIAL = re.compile(
+_OFFICIAL = compile_lazily(
     r"(?:^|\.)(?:go[bv](?:\.[a-z]{2})?|gub\.uy|go\.cr|(?:ine|inegi\.org|banxico\.org|cndh\.org|inai\.org|scjn|tepjf|te\.gob|senado|diputados"
     r"|congreso[a-z]*|infonl|cotai\.org|itei\.org)(?:\.gob)?\.mx)$"
 )

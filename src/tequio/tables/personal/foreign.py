@@ -8,15 +8,15 @@ agree. Spain's letter is one remainder, and not worth importing it for.
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable
 from operator import mul
 
 from tequio.tables.mexico.digits import find_number
 from tequio.tables.mexico.shape import compact
+from tequio.tables.patterns import compile_lazily
 
 _BETWEEN = r"\b[ .:#]{0,3}(?:(?:es|[Nn]ro\.?|[Nn]o\.?|[Nn][°º]|[Nn][úu]m(?:ero)?\.?)[ :]{0,2})?"
-_TOLD = re.compile(r"^(?:[A-Za-zéÉ.]{3})[^0-9]*?(?=[XYZKLMxyzklm]?[ -]?[0-9])")
+_TOLD = compile_lazily(r"^(?:[A-Za-zéÉ.]{3})[^0-9]*?(?=[XYZKLMxyzklm]?[ -]?[0-9])")
 
 RUT_HEADER = r"\bruts?\b|\brut(?=prov|bene|clie|func|pers|soli|cont|repr)|^run\b|\brol unico (tributario|nacional)\b"
 RUT = r"(?:\bR\.?U\.?[TN]" + _BETWEEN + r")?\b[0-9]{1,2}(?:\.[0-9]{3}\.|[0-9]{3})[0-9]{3}-[0-9Kk]\b"

@@ -94,7 +94,7 @@ def _rfc_company(text: str, place: Place) -> Verdict:
     return Verdict.OFFICIAL if rfc.is_company(text) and (place.named or rfc.is_valid(text)) else Verdict.NO
 
 
-_BEFORE_ACCOUNT = re.compile(r"^[^0-9]+")
+_BEFORE_ACCOUNT = compile_lazily(r"^[^0-9]+")
 
 
 def _clabe(text: str, place: Place) -> Verdict:

@@ -10,7 +10,6 @@ import re
 from collections.abc import Callable, Mapping, Sequence
 from enum import StrEnum
 from functools import cache
-from statistics import median
 
 from tequio.tables.mexico import inegi
 from tequio.tables.mexico.areas import find_state_key, read_territory
@@ -99,8 +98,8 @@ _DAY = compile_lazily(
     r"(?P<z>[0-9]{4}|[0-9]{2}))(?:[t ].*)?",
     re.IGNORECASE,
 )
-_WHOLE_AGE = re.compile(r"([0-9]{1,3})(?:\.0)?( ?a[ñn]os?)?", re.IGNORECASE)
-_NO_ANSWER = re.compile(
+_WHOLE_AGE = compile_lazily(r"([0-9]{1,3})(?:\.0)?( ?a[ñn]os?)?", re.IGNORECASE)
+_NO_ANSWER = compile_lazily(
     r"-1?|99[89]|[ns][./ ]?[adei]\.?|nan|null|(no|sin|se) (esp|ident|det|apl|dis|dat|inf|ign|desc).*|desconocid[oa]",
     re.IGNORECASE,
 )
@@ -207,7 +206,7 @@ def _are_ages(cells: Sequence[str]) -> bool:
     return (
         not is_serial
         and not are_days
-        and 12 <= median(ages) <= 80
+        and 12 <= sorted(ages)[len(ages) // 2] <= 80
         and sum(one <= 2 for one in ages) <= 0.15 * len(ages)
     )
 

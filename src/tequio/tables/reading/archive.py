@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import errno
 import gzip
-import re
 import zipfile
 from collections.abc import Callable, Iterator, Sequence
 from contextlib import contextmanager
@@ -18,6 +17,7 @@ from tequio.kit.tongue import ngettext
 from tequio.kit.zips import PIECEWISE, GuardedZip, ZipLimits, ZipRefused
 from tequio.tables.finding import Example, Finding, note, warning
 from tequio.tables.limits import DEFAULT, Limits, Unreadable
+from tequio.tables.patterns import compile_lazily
 
 _CHUNK = 1 << 20
 # Small tables of zeros are honest, at any ratio.
@@ -39,7 +39,7 @@ _MORE_DATA = (
 )  # fmt: skip
 _TEXTS = (".txt", ".dat")
 _MOST_TEXTS = 200  # that are looked into
-_STREAM = re.compile(
+_STREAM = compile_lazily(
     rb"(?P<gzip>\x1f\x8b)|(?P<xz>\xfd7zXZ\x00)"
     rb"|(?P<bzip2>BZh[1-9](?:1AY&SY|\x17rE8P\x90))"  # a block or the end: a text may begin with BZh
     rb"|(?P<zstd>\x28\xb5\x2f\xfd|[\x50-\x5f]\x2a\x4d\x18)"  # a frame, or one that is skipped (RFC 8878)

@@ -13,6 +13,7 @@ from functools import partial
 from itertools import pairwise, takewhile
 from typing import Protocol
 
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading import ending, subtotals
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 from tequio.tables.reading.likeness import (
@@ -37,12 +38,12 @@ _MOST_WORDS = 20  # in a column of numbers, that are looked at as the header of 
 _MOST_JOINED = 3  # tables below one of words
 _FIRST = 6  # columns in which their headers are looked for
 _DENSE = 0.7  # of its cells are filled, in a table in which a row of one cell stands out
-_PART = re.compile(
+_PART = compile_lazily(
     r"(?:eje|regi[oó]n|zona|secci[oó]n|cap[ií]tulo|grupo|sector|distrito|jurisdicci[oó]n|etapa|fase|bloque|parte|"
     r"apartado|nivel|[aá]rea)\b|[IVX]+[.)]",
     re.IGNORECASE,
 )
-_ERROR = re.compile(r"#[¡¿]?[\w/]+[!?]|#N/[AD]", re.IGNORECASE)  # what a spreadsheet could not work out
+_ERROR = compile_lazily(r"#[¡¿]?[\w/]+[!?]|#N/[AD]", re.IGNORECASE)  # what a spreadsheet could not work out
 
 
 class Table(Protocol):

@@ -7,16 +7,17 @@ from collections.abc import Sequence
 
 from tequio.tables.kinds.signs import MINUS
 from tequio.tables.kinds.unseen import tidy_cell
+from tequio.tables.patterns import compile_lazily
 
 Cells = Sequence[str | None]
 INSIDE = " › "  # between what a child sheet holds and the name of one of its columns
 
-_NUMBER = re.compile(
+_NUMBER = compile_lazily(
     rf"[{MINUS}+(]?\s*(?:\$|mxn|mn|usd|€)?\s*[{MINUS}+(]?(?:\d[\d,.’' ]*|[.,]\d+)(?:e[-+]?\d+)?\s*(?:[%)]|(?<=\d\d)-)?",
     re.I,
 )
-_DATE = re.compile(r"\d{4}-\d{1,2}-\d{1,2}(?:[ T].*)?|\d{1,2}[-/. ]\d{1,2}[-/. ]\d{2,4}(?: .*)?")
-_YEAR = re.compile(r"(?:19|20)\d\d")
+_DATE = compile_lazily(r"\d{4}-\d{1,2}-\d{1,2}(?:[ T].*)?|\d{1,2}[-/. ]\d{1,2}[-/. ]\d{2,4}(?: .*)?")
+_YEAR = compile_lazily(r"(?:19|20)\d\d")
 
 
 def text_of(cell: str | None) -> str:

@@ -15,6 +15,8 @@ from contextlib import suppress
 from dataclasses import dataclass, replace
 from itertools import islice
 
+from tequio.tables.patterns import compile_lazily
+
 DELIMITERS = (",", ";", "\t", "|")
 TOLD = re.compile(r'"?sep=([,;\t|:^~ ])"?[,;\t]*(?:[\r\n]|$)', re.IGNORECASE)  # a first line that Excel obeys
 _ROWS = 1_000  # parsed to choose
@@ -23,9 +25,9 @@ _LEAST = 0.5
 _MOST = 0.9
 _UNUSUAL = "^~¬§¦"
 _JOINING = frozenset({"de", "del", "y", "o", "en", "of"})  # “Número de teléfono” is one name
-_PIECE = re.compile(r'"[^"]*"|\S+')
-_QUOTED = re.compile(r'(?<![^,;|\t\r\n])"[^"]*(?:""[^"]*)*"(?![^,;|\t\r\n])')
-_AMOUNT = re.compile(r"[-+$]?\d[\d.,]*%?")
+_PIECE = compile_lazily(r'"[^"]*"|\S+')
+_QUOTED = compile_lazily(r'(?<![^,;|\t\r\n])"[^"]*(?:""[^"]*)*"(?![^,;|\t\r\n])')
+_AMOUNT = compile_lazily(r"[-+$]?\d[\d.,]*%?")
 _NONE = "\x1f"  # ASCII's own separator, which no file has
 
 

@@ -15,14 +15,16 @@ from collections import Counter
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass
 
+from tequio.tables.patterns import compile_lazily
+
 SINGLE_BYTE = ("cp1252", "mac_roman", "cp850")
 _SPANISH = frozenset("áéíóúüñÁÉÍÓÚÜÑ¿¡ºª°")
 _ALSO = frozenset("€“”‘’–—…•«»·´²³½¼¾×÷§©®ç\u00a0")
 # Latin letters and punctuation in UTF-8: bytes that stand side by side in no other encoding.
 _SURELY_UTF8 = re.compile(rb"[\xc2\xc3][\x80-\xbf]|\xe2[\x80-\x84][\x80-\xbf]")
-_WITH_NEIGHBOURS = re.compile(r"[^\x00-\x7f](?<=(...))(?=(.))", re.DOTALL)  # two before it, itself, and the next
+_WITH_NEIGHBOURS = compile_lazily(r"[^\x00-\x7f](?<=(...))(?=(.))", re.DOTALL)  # two before it, itself, and the next
 _NOT_IN_WORDS = frozenset("€•«»·²³½¼¾×÷§©®")
-_ESCAPED = re.compile("[\udc80-\udcff]")
+_ESCAPED = compile_lazily("[\udc80-\udcff]")
 _MARKS = (
     (codecs.BOM_UTF8, "utf-8"),
     (codecs.BOM_UTF32_LE, "utf-32-le"),  # which begins as that of UTF-16

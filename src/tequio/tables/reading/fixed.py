@@ -17,6 +17,7 @@ from pathlib import Path
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
 from tequio.tables.finding import MOST_EXAMPLES, Example, Finding, note, warning
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading import layout
 from tequio.tables.reading.cells import Cells, kind_of, text_of
 from tequio.tables.reading.dialect import Dialect
@@ -28,8 +29,8 @@ _LINES = 1_000  # looked at
 _TITLES = 5  # lines that may stand above the header
 _LONGEST = 2_000  # characters of a line that are looked at
 _MOST = 0.8
-_RULE = re.compile(r"[-=_+ ]*")  # a line drawn below the header
-_PADDING = re.compile(r"(?<=[^\s,]) {2,}(?=[^\s,])")
+_RULE = compile_lazily(r"[-=_+ ]*")  # a line drawn below the header
+_PADDING = compile_lazily(r"(?<=[^\s,]) {2,}(?=[^\s,])")
 
 
 @dataclass(frozen=True)

@@ -7,19 +7,20 @@ from collections import Counter
 from collections.abc import Iterable, Sequence
 
 from tequio.tables.mexico.names import is_name
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 
 TYPED = frozenset({"number", "date"})
 NEAR = 30  # rows that tell what a column is like
 _LONGEST = 10_000  # characters of a row that a finding keeps
-_FILLER = re.compile(
+_FILLER = compile_lazily(
     r"[-–—_.*?x\s]+|[ns][./ ]{0,3}[acdefinp]\.?|\\N|nan|null|none|nulo|#.*[!?]|#n/[ad]|ningun[oa]|desconocid[oa]|"
     r"(?:no|sin|por) \w+(?: \w+)?|en (?:proceso|tr[aá]mite|curso|revisi[oó]n|espera)|pendientes?|"
     r"(?:cancelad|reservad|suspendid|gratuit|exent|indefinid)[oa]|confidencial|gratis|permanente|variable",
     re.IGNORECASE,
 )
-_ADDRESS = re.compile(r"\S+@\S+\.\w+|https?://\S+")
-_NAME = re.compile(
+_ADDRESS = compile_lazily(r"\S+@\S+\.\w+|https?://\S+")
+_NAME = compile_lazily(
     r"nombre|clave|id|folio|fecha|a[ñn]o|mes|tipo|descripci[oó]n|concepto|responsable|enlace|cargo|instituci[oó]n|"
     r"dependencia|entidad|municipio|actividad|compromiso|indicador|meta|estatus|observaciones|tel[eé]fono|correo|"
     r"variable|significado|valor|monto|cantidad|presupuesto|importe|costo|avance|poblaci[oó]n",

@@ -18,12 +18,13 @@ from dataclasses import dataclass
 from itertools import pairwise
 
 from tequio.kit.text import fold
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import Cells, text_of, where_filled
 from tequio.tables.reading.likeness import could_name, is_filler
 
 _DEEPEST = 10  # filled rows, down to the header
-_TYPE = re.compile(r"\d\d?(?:\.0)?")
-_FIELD = re.compile(r"\d{3,7}(?:\.0)?")
+_TYPE = compile_lazily(r"\d\d?(?:\.0)?")
+_FIELD = compile_lazily(r"\d{3,7}(?:\.0)?")
 CATALOGUE_SHEET = re.compile(r"hidden(?:_?\d{1,4}(?:_tabla[_ ]?\d+)?|_tabla_\d+)", re.IGNORECASE)
 CHILD_SHEET = re.compile(r"tabla[_ ]?(\d{3,})", re.IGNORECASE)
 _LABELS = {"titulo": "title", "nombre corto": "short_name", "descripcion": "description"}

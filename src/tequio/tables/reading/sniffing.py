@@ -9,12 +9,13 @@ from typing import BinaryIO
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.tables.limits import Unreadable
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading import archive
 
 OLE = b"\xd0\xcf\x11\xe0\xa1\xb1\x1a\xe1"  # how the files of the old Office begin
 _HEAD, _FIRST = 65_536, 512
 _CONTROL = bytes([*range(1, 9), *range(14, 32), 127])
-_DBASE = re.compile(rb"(?s)[\x03\x30-\x32\x83\x8b\xf5].[\x00-\x0c][\x00-\x1f].{28}\w[^\0]{0,9}\0")  # a day, a field
+_DBASE = compile_lazily(rb"(?s)[\x03\x30-\x32\x83\x8b\xf5].[\x00-\x0c][\x00-\x1f].{28}\w[^\0]{0,9}\0")  # a day, a field
 _BOMS = {b"\xff\xfe\x00\x00": "utf-32", b"\x00\x00\xfe\xff": "utf-32", b"\xff\xfe": "utf-16", b"\xfe\xff": "utf-16"}
 
 
@@ -199,20 +200,20 @@ def _as_text(part: bytes, like: bytes | None = None) -> str:
     return part.decode(mark or "utf-8", "replace").lstrip("\ufeff")
 
 
-_COLLECTION = re.compile(r'"type"\s*:\s*"Feature(?:Collection)?"')
-_START = re.compile(r'\s*(?:\{\s*(?:"|\}|\Z)|\[\s*(?:\{|\[|\]|"(?:[^"\\]|\\.)*"\s*[,\]]|-?\d|\Z))')
-_WEB = re.compile(
+_COLLECTION = compile_lazily(r'"type"\s*:\s*"Feature(?:Collection)?"')
+_START = compile_lazily(r'\s*(?:\{\s*(?:"|\}|\Z)|\[\s*(?:\{|\[|\]|"(?:[^"\\]|\\.)*"\s*[,\]]|-?\d|\Z))')
+_WEB = compile_lazily(
     r"(?:\s|\ufeff|<!--.*?-->|<\?[^<>]*+>)*+(?:<!doctype\s+html|<(?:html|head|body|table|meta|style|link|title|script|div|span"
     r"|form|center|font|h[1-6]|p|br?|img|tr|thead|frameset|section)[\s/>])",
     re.IGNORECASE | re.DOTALL,
 )
-_TABLE = re.compile(r"<table[\s>].{0,2000}?<t[dh][\s>]", re.IGNORECASE | re.DOTALL)
-_CELL = re.compile(rb"<t[dh][\s>]|<frameset", re.IGNORECASE)
-_MAIL = re.compile(
+_TABLE = compile_lazily(r"<table[\s>].{0,2000}?<t[dh][\s>]", re.IGNORECASE | re.DOTALL)
+_CELL = compile_lazily(rb"<t[dh][\s>]|<frameset", re.IGNORECASE)
+_MAIL = compile_lazily(
     r"\s*+(?:[\w-]++:.*+\n(?:[ \t].*+\n)*+){0,30}?content-type:\s*(?:multipart/related|text/html)", re.IGNORECASE
 )
-_EXCEL = re.compile(r"<(?:\w+:)?Workbook\s[^<>]*urn:schemas-microsoft-com:office:spreadsheet")
-_XML = re.compile(r"\s*<\?xml|\s*<[A-Za-z][\w.-]*:?[\w.-]*(?:\s+[\w:.-]+\s*=|\s*>)")
+_EXCEL = compile_lazily(r"<(?:\w+:)?Workbook\s[^<>]*urn:schemas-microsoft-com:office:spreadsheet")
+_XML = compile_lazily(r"\s*<\?xml|\s*<[A-Za-z][\w.-]*:?[\w.-]*(?:\s+[\w:.-]+\s*=|\s*>)")
 
 
 def decode_head(head: bytes) -> str:

@@ -19,10 +19,10 @@ _UNIT = compile_lazily(
     re.IGNORECASE,
 )
 _CALENDAR = 20  # columns
-_RULE = re.compile(r":?[-=_–—]+:?")
-_SHORT_NAME = re.compile(r"[^\W\d_][\w.]*")
-_TAG = re.compile(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
-_MARK = re.compile(r"\(?\s*(\d{1,2}|[a-z])\s*\)?(?:\s*=[\w\s()+*/%–−-]+)?", re.IGNORECASE)  # 2, (b), 3 = (1 + 2)
+_RULE = compile_lazily(r":?[-=_–—]+:?")
+_SHORT_NAME = compile_lazily(r"[^\W\d_][\w.]*")
+_TAG = compile_lazily(r"#[a-z]\w*(?: ?\+\w+)*")  # of the Humanitarian Exchange Language
+_MARK = compile_lazily(r"\(?\s*(\d{1,2}|[a-z])\s*\)?(?:\s*=[\w\s()+*/%–−-]+)?", re.IGNORECASE)  # 2, (b), 3 = (1 + 2)
 
 
 def is_numbering(row: Cells, below: Sequence[Cells], header: Sequence[str]) -> bool:

@@ -6,6 +6,7 @@ import re
 from collections.abc import Callable, Collection, Iterable, Iterator, Sequence
 from itertools import takewhile
 
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 from tequio.tables.reading.ending import TOTAL
 from tequio.tables.reading.likeness import is_filler
@@ -19,14 +20,16 @@ _MISSES = 5  # more than those that were right, after which “Total” is taken
 _LEAST = 1_000  # a smaller number may be a sum by chance
 _LEVELS = 8  # times that subtotals among the rows may repeat the whole
 _TRIED = 3  # columns that are added up
-_LABEL = re.compile(FIRST, re.IGNORECASE)
-_WHOLE = re.compile(
+_LABEL = compile_lazily(FIRST, re.IGNORECASE)
+_WHOLE = compile_lazily(
     r"total\b.*|nacional|estatal|(?:todo el )?pa[ií]s|tod[oa]s\b.*|estados unidos mexicanos|rep[uú]blica mexicana", re.I
 )
-_SURE = re.compile(r"sub|\w+ (?:del?|por|en) ", re.IGNORECASE)
-_MEAN = re.compile(r"promedios?\b.{0,30}|media(?: (?:aritm[eé]tica|general|\w+al|del? .{1,20}))?:?", re.IGNORECASE)
-_BESIDE_MEAN = re.compile(r"(?:mediana|moda|m[aá]xim[oa]|m[ií]nim[oa]|desviaci[oó]n(?: \w+)?|total|suma)s?:?", re.I)
-_SCALE = re.compile(r"\b(?:alt[oa]|baj[oa]|b[aá]sica|superior|completa|entera|larga|corta|grande|buen[oa]|mal[oa])\b")
+_SURE = compile_lazily(r"sub|\w+ (?:del?|por|en) ", re.IGNORECASE)
+_MEAN = compile_lazily(r"promedios?\b.{0,30}|media(?: (?:aritm[eé]tica|general|\w+al|del? .{1,20}))?:?", re.IGNORECASE)
+_BESIDE_MEAN = compile_lazily(r"(?:mediana|moda|m[aá]xim[oa]|m[ií]nim[oa]|desviaci[oó]n(?: \w+)?|total|suma)s?:?", re.I)
+_SCALE = compile_lazily(
+    r"\b(?:alt[oa]|baj[oa]|b[aá]sica|superior|completa|entera|larga|corta|grande|buen[oa]|mal[oa])\b"
+)
 
 
 def find(between: Callable[[int, int, int], list[Row]], suspects: Sequence[Row], gaps: Collection[int]) -> list[Row]:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from abc import ABC, abstractmethod
 from collections.abc import Callable, Iterable, Mapping
 from copy import copy
@@ -12,6 +11,7 @@ from typing import Self
 from tequio.tables.kinds import signs, unseen
 from tequio.tables.kinds.reading import TEXT, Kind, Reading
 from tequio.tables.kinds.values import Value
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.rules.rule import (
     Compared,
     Implies,
@@ -25,7 +25,7 @@ from tequio.tables.rules.rule import (
     Sums,
 )
 
-_PLAIN = re.compile(r"-?[0-9]{1,15}(\.[0-9]{1,15})?")  # a number as JSON writes it
+_PLAIN = compile_lazily(r"-?[0-9]{1,15}(\.[0-9]{1,15})?")  # a number as JSON writes it
 
 Odd = Mapping[str, Mapping[str, Value]]
 

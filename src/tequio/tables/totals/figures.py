@@ -12,6 +12,7 @@ import duckdb
 
 from tequio.tables.engine import list_numbers, quote_name
 from tequio.tables.mexico.shape import words
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import kind_of, text_of
 from tequio.tables.reading.likeness import is_filler
 
@@ -21,15 +22,17 @@ _SEEN, _PLACES = 40, 5  # rows that are looked at in each of so many places
 _TRIED = 24  # different cells of a column that tell what it holds
 _WIDEST, _AMOUNTS, _LABELS = 40, 4, 12  # columns that are looked at, added up, and taken for names
 _STEP = 0.9  # of its cells are filled, at most, in a column with the keys of one level
-_KEY = re.compile(
+_KEY = compile_lazily(
     r"(?:clave|cve|id\b|folio|cod|c ?p\b|ano\b|anio|year|mes\b|trimestre|semana\b|edad\b|capitulo|concepto|partida).*"
     r"|no|num|numero|cuenta|nivel|ramo|ent|entidad|estado|edo|mun|municipio|mpio|loc|localidad|ageb|mza|manzana|sexo"
 )
-_NO_AMOUNT = re.compile(r"(?:lat|latitud|lon|lng|longitud|altitud|tel|telefono)\b")
-_RATE = re.compile(r"\b(?:tasa|porc\w*|pct|indice|prom\w*|media|mediana|razon|proporcion|capita|esperanza|densidad)\b")
+_NO_AMOUNT = compile_lazily(r"(?:lat|latitud|lon|lng|longitud|altitud|tel|telefono)\b")
+_RATE = compile_lazily(
+    r"\b(?:tasa|porc\w*|pct|indice|prom\w*|media|mediana|razon|proporcion|capita|esperanza|densidad)\b"
+)
 _COMMA = r"[^,]*(?:,[0-9]{1,2}|,[0-9]{4,}|\.[0-9]{3},[0-9]+)[^0-9,.]*|[^,]*\.[0-9]{3}\.[0-9]{3}[^,]*"  # for its point
-_INDENT = re.compile(r"[ \xa0]{2,}\S")
-_DECIMAL = re.compile(r"\.(?:[0-9]{1,2}|[0-9]{4,})\D*$")
+_INDENT = compile_lazily(r"[ \xa0]{2,}\S")
+_DECIMAL = compile_lazily(r"\.(?:[0-9]{1,2}|[0-9]{4,})\D*$")
 
 
 @dataclass(frozen=True, eq=False)
@@ -87,7 +90,8 @@ def read_figures(
     cells = ", ".join(f"left({quote_name(one)}, {LONGEST})" for one in columns)
     starts = [(last - _SEEN) * place // (_PLACES - 1) for place in range(_PLACES)] if last > _SEEN * _PLACES else []
     wheres = [f"rowid BETWEEN {one} AND {one + _SEEN}" for one in starts] or ["true"]
-    rows = connection.execute(" UNION ALL ".join(f"SELECT {cells} FROM data WHERE {one}" for one in wheres)).fetchall()
+    some = " UNION ALL ".join(f"FROM data WHERE {one}" for one in wheres)
+    rows = connection.execute(f"SELECT {cells} FROM ({some})").fetchall()
     labels, amounts = list[Label](), list[tuple[bool, Amount]]()
     steps = _find_steps(columns, rows)
     for name, column in zip(columns, zip(*rows, strict=True), strict=False):

@@ -17,6 +17,7 @@ from operator import call, itemgetter
 import duckdb
 
 from tequio.tables.engine import list_numbers
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.reading.cells import kind_of
 from tequio.tables.totals import unproved, words
 from tequio.tables.totals.blocks import CALLED, NAMED, Line, Stack, find_blocks
@@ -36,8 +37,8 @@ _GREATEST, _SHARE = (
 )  # so many rows of a long table, at most, hold so much of a column, if they are its totals
 _BITS = 8  # of a sum among them that is worth reading all rows
 _KEPT = 2_048  # cells of a column whose shape is remembered
-_KEY = re.compile(r"[0-9][0-9. -]*")
-_LETTER = re.compile(r"[A-Z][.)] ")
+_KEY = compile_lazily(r"[0-9][0-9. -]*")
+_LETTER = compile_lazily(r"[A-Z][.)] ")
 _ROUNDS = 3  # a total above may head subtotals below
 
 

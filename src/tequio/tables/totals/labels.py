@@ -11,6 +11,7 @@ from collections import Counter
 from collections.abc import Collection, Iterator, Sequence
 
 from tequio.tables.engine import quote_text
+from tequio.tables.patterns import compile_lazily
 from tequio.tables.totals import words
 from tequio.tables.totals.figures import ONE, Figures, Label, select_rest
 
@@ -18,8 +19,8 @@ _MOST = 4  # words of a column that are tried
 _LEVELS = 4  # times that the other rows may hold the whole, with their own subtotals
 _MOSTLY, _NEARLY_ALL = 0.66, 0.9
 _BITS = 12  # that the sums must tell, where the word alone tells little
-_PLACES = re.compile(r"(?:nom\w* (?:del? )?(?:la )?)?(?:entidad|ent|estado|municipio|mun|alcaldia|localidad|loc)")
-_DIVIDES = re.compile(r"\b(?:entidad|ent|municipio|mun|alcaldia|localidad|region|sexo|edad)\b")
+_PLACES = compile_lazily(r"(?:nom\w* (?:del? )?(?:la )?)?(?:entidad|ent|estado|municipio|mun|alcaldia|localidad|loc)")
+_DIVIDES = compile_lazily(r"\b(?:entidad|ent|municipio|mun|alcaldia|localidad|region|sexo|edad)\b")
 
 
 def list_labels(table: Figures) -> Iterator[tuple[Label, str]]:

@@ -25,15 +25,21 @@ _NUMERAL = r"(?:(?:[ivx]+|[a-z]|[a-z]?[0-9][0-9.]*)[.)-]+ ?|[0-9]+ )?\W*"
 _FORMULA = compile_lazily(r"\s*(\w{1,4})[.)].*\(\s*\1\s*=\s*\w{1,4}(?:\s*\+\s*\w{1,4})+[\s+.…]*\).{0,6}", re.DOTALL)
 _PLAIN = compile_lazily(rf"{_NUMERAL}(?:{words.SURE}|{words.PLAIN}|sub[ -]?total.*)")
 _BEGINS = compile_lazily(rf"{_NUMERAL}(?:(?:gran )?total(?:es)?|sumas?)\b[^/*]*")
-_ENDS = re.compile(r"(?:\S+ ){1,4}\(?(?:sub)?total(?:es)?\)?")
-_GRAND = re.compile(rf"{words.COUNTRY}|nacional|estatal|(?:total(?:es)?|sumas?) (?:gral|general|global|anual|final)\w*")
-_OF_ACCOUNTS = re.compile(r"\b(?:egreso|ingreso|gasto|ramo|fondo|capitulo|activo|pasivo|presupuesto|autorizado)s?\b")
+_ENDS = compile_lazily(r"(?:\S+ ){1,4}\(?(?:sub)?total(?:es)?\)?")
+_GRAND = compile_lazily(
+    rf"{words.COUNTRY}|nacional|estatal|(?:total(?:es)?|sumas?) (?:gral|general|global|anual|final)\w*"
+)
+_OF_ACCOUNTS = compile_lazily(
+    r"\b(?:egreso|ingreso|gasto|ramo|fondo|capitulo|activo|pasivo|presupuesto|autorizado)s?\b"
+)
 _OTHER = compile_lazily(
     r"total ?(?:play|energies|gas)\b|\bs\.? ?(?:a\b|de r)|suma (?:asegurada|de hidalgo)"
     r"|(?:incapacidad|invalidez|perdida|clausura|suspension|reserva|inexistencia|entrega|pago)\b.* total$"
 )
-_OPTIONAL = re.compile(r"apellido|rfc|curp|razon|nota|observ|coment|fecha|correo|tel|domicilio|referen|factura|liga$")
-_OF_INDICATORS = re.compile(r"indicador|variable|metodo|formula|unidad de medida|definicion")
+_OPTIONAL = compile_lazily(
+    r"apellido|rfc|curp|razon|nota|observ|coment|fecha|correo|tel|domicilio|referen|factura|liga$"
+)
+_OF_INDICATORS = compile_lazily(r"indicador|variable|metodo|formula|unidad de medida|definicion")
 
 Called = Mapping[Label, Mapping[int, str]]  # of each column, the rowids of some rows and their cells
 
