@@ -72,6 +72,15 @@ def test_the_answer_stands_alone_on_standard_output() -> None:
     assert "row 3: 2 | Calle |  tramo 2 | 20" in told
 
 
+def test_a_doubt_of_many_columns_names_each_and_lists_the_cells_of_ten() -> None:
+    rows = [[f"n{at}" for at in range(12)], *([cell] * 12 for cell in ("15", "*", "N/D", "27", "31"))]
+    Path("censo.csv").write_text("\n".join(map(",".join, rows)))
+
+    told = run_data("convert", "censo.csv", "nuevo.csv")[2]
+
+    assert (told.count("cells that say different things"), told.count("row 3: *")) == (12, 10)
+
+
 def test_a_doubt_is_told_and_a_clean_file_is_quiet() -> None:
     Path("days.csv").write_text("obra,fecha\nPozo,01/02/2024\nAula,03/04/2024\n")
 

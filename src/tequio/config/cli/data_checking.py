@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import json
 import sys
+from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -22,6 +23,8 @@ if TYPE_CHECKING:
     from tequio.tables.rules.engine import Catalogue
     from tequio.tables.rules.rule import Drift
     from tequio.tables.rules.schema import Schema
+
+_SPELT_COLUMNS = 10  # with the same doubt, whose cells are listed: a census has hundreds
 
 
 @dataclass(frozen=True)
@@ -155,8 +158,11 @@ def tell_doubts(file: Path, findings: Iterable[Finding], *, shows_text: bool = T
     doubts = losses.select_doubts(findings)
     if doubts:
         complain(f"{plain.escape_text(str(file))}:")
+    columns = Counter[str]()
     for finding in doubts:
-        for line in plain.spell_finding(finding if shows_text else drop_text(finding), tongue()):
+        columns[finding.code] += bool(finding.column)
+        lines = list(plain.spell_finding(finding if shows_text else drop_text(finding), tongue()))
+        for line in lines if columns[finding.code] <= _SPELT_COLUMNS else lines[:1]:
             echo(f"  {line}", err=True)
     return any(map(losses.is_lost, doubts))
 

@@ -1,6 +1,7 @@
 """Colours that say something: in the empty cells of a timetable or a traffic light, or behind a few values.
 
-The first rows tell. A colour that a cell with a value has in the same row is that row's, a band or a total.
+The first rows tell. A colour that a cell with a value has in the same row is that row's, a band or a total,
+as far as it goes without a gap.
 """
 
 from __future__ import annotations
@@ -47,6 +48,7 @@ class Colours:
         cells: list[tuple[int, int]] = []
         for column in (left + at for at, name in enumerate(header[:COLUMNS]) if name and at not in filled):
             own = {row: one for row in self.rows if (one := self.painted.get((row, column))) not in usual[row]}
+            usual |= {row: set() for row, colour in own.items() if not colour}  # its band has ended
             if len(set(own.values())) > 1:
                 cells += [(row, column) for row, colour in own.items() if colour]
         if cells:

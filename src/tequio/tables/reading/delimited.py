@@ -344,14 +344,17 @@ class _Careful:
         return [warning("stray-quote", says, count=self.count, at=self.stray)] if self.count else []
 
     def _take_literally(self, number: int) -> list[str]:
-        """Take the first line of the record that failed as it stands, and give the others back."""
+        """Take the first line of the record that failed, with its stray quote, and give the others back."""
         first, *others = self.lines.taken
         self.lines.back.extendleft(reversed(others))
         self._reader = self._new_reader()
         self.count += 1
         if len(self.stray) < _MOST_PLACES:
             self.stray.append(Example(number))
-        return first.rstrip("\r\n").split(self.dialect.delimiter)
+        quote, mark = self.dialect.quote, re.escape(self.dialect.delimiter)
+        cell = f"(?:{quote}((?:[^{quote}]|{quote * 2})*+){quote}|([^{mark}]*+)){mark}"
+        found = re.findall(cell, first.rstrip("\r\n") + self.dialect.delimiter)
+        return [quoted.replace(quote * 2, quote) or bare for quoted, bare in found]
 
     def _new_reader(self) -> Iterator[list[str]]:
         lines = map(self.dialect.keep_backslashes, self.lines) if self.dialect.escape == "\\" else self.lines

@@ -149,8 +149,9 @@ def names(rows: Sequence[Cells], layout: Layout, merged: Iterable[Span] = ()) ->
     width = max((len(row) for row in header), default=0)
     for row in header:
         row.extend([None] * (width - len(row)))
-    for depth, index in enumerate(layout.header_rows[:-1]):
-        _spread(header[depth], header[depth + 1], [span for span in spans if span.top <= index <= span.bottom])
+    if len(header) > 1:
+        for index, (upper, lower) in zip(layout.header_rows, pairwise([*header, []]), strict=True):
+            _spread(upper, lower, _spans_over(spans, index))
     found = [_join_names([row[column] for row in header]) for column in range(width)]
     # “#clave” is a header written as a comment; “# de casos” is a number of cases.
     if len(found) > 1 and not any(name.startswith("#") for name in found[1:]):

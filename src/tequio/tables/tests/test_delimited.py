@@ -127,6 +127,12 @@ def test_a_quote_that_never_closes_in_a_long_file_spoils_one_row() -> None:
     assert (said.count, said.examples[0].row) == (1, 1_236)
 
 
+def test_a_stray_quote_spoils_no_other_cell_of_its_row() -> None:
+    table = read(b'a,b,c,d\n"1","Valde,"Sur, ""A""",""\n"2","x","y","z"\n')
+
+    assert table.rows == [("1", '"Valde', 'Sur, "A"', None), ("2", "x", "y", "z")]
+
+
 def test_rows_that_do_not_fit_are_set_aside_filled_or_left_out_each_with_its_number() -> None:
     table = read(b"a,b,c\n1,2,3\n4,5,6,7\n\n8,9\n10,11,12,,\n")
 

@@ -117,6 +117,13 @@ def test_a_name_merged_downwards_takes_the_row_below_into_the_header() -> None:
     assert layout.names(rows, found, spans) == ["municipio", "Población / hombres", "Población / mujeres"]
 
 
+def test_a_merged_name_in_the_last_row_of_a_header_names_all_its_columns() -> None:
+    rows = rows_of("tarea|Plazo|||\n|enero||febrero|")
+    spans = [Span(0, 1, 0, 4), Span(1, 1, 1, 2), Span(1, 3, 1, 4)]
+
+    assert layout.names(rows, Layout((0, 1), 2, ()), spans)[1:] == ["Plazo / enero"] * 2 + ["Plazo / febrero"] * 2
+
+
 def test_a_row_of_texts_below_a_header_with_an_unnamed_column_stays_data() -> None:
     rows = rows_of("nombre|ciudad|\nAna|León|sí\nLuis|Silao|no\nEva|Celaya|no")
 

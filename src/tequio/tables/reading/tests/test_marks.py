@@ -101,6 +101,7 @@ def test_what_any_form_has_above_its_header_is_no_warning(tmp_path: Path) -> Non
     [
         ("D3", {"colours-only": ["D3"]}),
         ("A3 B3 C3 D3", {}),
+        ("A3 B3 C3 E3", {"colours-only": ["E3"]}),
         ("D2 D3 D4", {}),
         ("B3", {"coloured-cells": ["B3"]}),
         ("B2 B3 B4", {}),
@@ -109,7 +110,7 @@ def test_what_any_form_has_above_its_header_is_no_warning(tmp_path: Path) -> Non
 )
 def test_colours_in_place_of_values_are_told(tmp_path: Path, painted: str, losses: object) -> None:
     def change(sheet: Any) -> None:
-        sheet["D1"] = "Enero"
+        sheet["D1"], sheet["E1"] = "Enero", "Febrero"
         for place in painted.split():
             sheet[place].fill = PatternFill("solid", "00B050")
 
