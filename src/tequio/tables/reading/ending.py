@@ -29,6 +29,7 @@ from tequio.tables.reading.sheet import Row
 
 TAIL = 200  # rows at the end that tail wants to see
 _NOTES = 20  # more lone texts than these, far from the first column, are sparse data
+_COUNTED = 5  # rows, of which a number below them may be the count
 _LONG = 12  # letters of a text that neighbours seldom share
 
 TOTAL = re.compile(
@@ -88,7 +89,7 @@ def tail(rows: Sequence[Row], width: int) -> Tail:
             if not is_column and all(data.is_parted(one) for _number, one in loose):
                 footers += dict(loose)
                 loose = []
-        elif (is_total := _is_total(cells, filled)) or data.is_footer(cells, filled) or (footers and _is_legend(cells)):
+        elif (is_total := _is_total(cells, filled) or _is_count(rows, index)) or data.is_footer(cells, filled, footers):
             if is_total and any(_is_nameless(one) for _number, one in loose):  # its name may stand for them too
                 break
             (totals if is_total else footers).append(number)
@@ -134,7 +135,7 @@ class _Data:
         gaps = sum(1 for before, count in pairwise(counts) if before and not count)
         self.is_spaced = gaps > 1 and gaps * 2 > len(wide)
 
-    def is_footer(self, cells: Cells, filled: Sequence[int]) -> bool:
+    def is_footer(self, cells: Cells, filled: Sequence[int], below: Sequence[int]) -> bool:
         first, text = filled[0], text_of(cells[filled[0]]).lstrip("“”\"«‘'")
         if len(filled) == 2 < self.width and first <= 1 and _CALL.fullmatch(text):
             return " " in text_of(cells[filled[1]]) and self.beginnings[text] < 2
@@ -146,6 +147,7 @@ class _Data:
             is_strange = first == 0 and self.kinds[0] in TYPED and text[0].isalpha() and not is_filler(text)
             is_long = first == 0 and max(40, 2 * self.longest) < len(text) < 1_000 and self.is_dense
             is_strange |= is_long and self.kinds.count("number") > 2 and bool(_CITATION.search(text))
+            is_strange |= bool(below and _LEGEND.match(text))
             return is_strange or bool(_FOOTER.match(text) or (first <= 1 and _FOOTNOTE.match(text)))
         is_sentence = all((cells[column] or "").startswith(" ") for column in filled[1:]) and ":" in text
         is_few = len(filled) * 2 <= self.width or (len(filled) == 2 and text.endswith(":"))
@@ -176,9 +178,11 @@ def _is_loose(cells: Cells, filled: Sequence[int], width: int) -> bool:
     return len(filled) * 2 <= width and (_is_words(cells, filled) or (len(filled) == 1 and filled[0] > 1))
 
 
-def _is_legend(cells: Cells) -> bool:
-    first, *others = where_filled(cells)
-    return not others and bool(_LEGEND.match(text_of(cells[first])))
+def _is_count(rows: Sequence[Row], index: int) -> bool:
+    """Say whether a short row below a blank one tells how many stand above: “40 | estatales”."""
+    texts = list(filter(None, map(text_of, rows[index][1])))
+    is_parted = index > _COUNTED and not where_filled(rows[index - 1][1])
+    return is_parted and len(texts) <= 2 and str(sum(bool(where_filled(one)) for _at, one in rows[:index])) in texts
 
 
 def _is_nameless(cells: Cells) -> bool:

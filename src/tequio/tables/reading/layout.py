@@ -29,21 +29,19 @@ from tequio.kit.tongue import ngettext
 from tequio.tables.finding import Example, Finding, Severity, note, warning
 from tequio.tables.reading.cells import Cells, kind_of, text_of, where_filled
 from tequio.tables.reading.comments import is_comment, is_remark, is_sentence, uncomment_name
-from tequio.tables.reading.ending import TAIL, Tail, in_tens, tail, tail_findings, without_tail
+from tequio.tables.reading.ending import TAIL, TOTAL, Tail, in_tens, tail, tail_findings, without_tail
 from tequio.tables.reading.likeness import (
     NEAR,
-    TYPED,
-    begins_series,
     column_of,
     could_name,
-    has_usual_sorts,
-    is_filler,
+    counts_up,
+    find_figures,
+    is_data,
     is_usual_name,
     named_columns,
     names_nothing,
     recurring_columns,
     row_text,
-    usual_kinds,
 )
 from tequio.tables.reading.sipot import find_header_row
 
@@ -64,7 +62,7 @@ __all__ = [
 SAMPLE = 60  # rows at the top that find_header wants to see
 _DEEPEST = 4  # rows of a header
 _TALLEST = 10  # rows of a header whose cells are merged, with the blank ones
-_WIDE = 0.6
+_WIDE, _NEARLY_ALL = 0.6, 0.9
 
 
 @dataclass(frozen=True)
@@ -105,7 +103,7 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
         return Layout((), 0, ())
     above = seen[start - 1] if start else []
     is_one_record = len(seen) == 2 and start == 1 and not text_of(above[0] if above else "") and could_name(above)
-    if _is_data(seen[start], seen[start + 1 :]) or (is_one_record and kind_of(seen[start][0]) == "number"):
+    if is_data(seen[start], seen[start + 1 :]) or (is_one_record and kind_of(seen[start][0]) == "number"):
         if stepped := _find_stepped(seen, start, spans):
             return Layout(stepped, stepped[-1] + 1, tuple(range(stepped[0])))
         filled = where_filled(above)
@@ -113,6 +111,8 @@ def find_header(rows: Sequence[Cells], merged: Iterable[Span] = ()) -> Layout:
         if could_name(above) and (len(filled) >= 2 or 0 < filled[0] == len(seen[start]) - 1 < 3):
             return Layout((start - 1,), start, tuple(range(start - 1)))
         return Layout((), start, tuple(range(start)))
+    if _is_first_total(seen[start], above):
+        return Layout((start - 1,), start, tuple(range(start - 1)))
     if start == 1 and _is_short_header(above, seen[start], seen[start + 1 :]):
         return Layout((0,), 1, ())
     top, bottom = start, start
@@ -217,6 +217,13 @@ def _skip_numbers(rows: Sequence[Cells], wide: Sequence[int]) -> int:
     return wide[0]
 
 
+def _is_first_total(row: Cells, above: Cells) -> bool:
+    """Say whether a row is a total with its figures, each below a name: a cross table names only those columns."""
+    figures = find_figures(row)
+    is_called = any(TOTAL.fullmatch(text_of(cell)) for cell in row[: min(figures, default=0)])
+    return is_called and could_name(above) and set(figures) <= set(where_filled(above))
+
+
 def _is_short_header(row: Cells, first: Cells, below: Sequence[Cells]) -> bool:
     """Say whether a line of a few names heads rows of words alone; a title with commas has spaces after them."""
     is_names = 1 < len(row) == len(where_filled(row)) < len(first) and could_name(row) and not is_comment(row)
@@ -236,7 +243,8 @@ def _heads(upper: Cells, lower: Cells, spans: Sequence[Span]) -> bool:
     last = max(*over, *under)
     grouped = [span for span in spans if span.right > span.left and (span.left, span.right) != (0, last)]
     if grouped and any(text_of(lower[column]) for span in grouped for column in _span_columns(span, lower)):
-        return len(where_filled(upper)) > 1 or grouped[0].right - grouped[0].left < len(under) - 1
+        most = len(under) - 1 if grouped[0].left else _NEARLY_ALL * (len(under) - 1)  # a title may fall a little short
+        return len(over) > 1 or grouped[0].right - grouped[0].left < most
     return len(over) > 1 and _needs(lower, upper)
 
 
@@ -260,7 +268,7 @@ def _goes_on(rows: Sequence[Cells], top: int, index: int, spans: Sequence[Span])
     if index + 1 >= len(rows):
         return False
     upper, lower = rows[index], rows[index + 1]
-    is_names = could_name(lower) or _counts_up(lower) or not where_filled(lower)
+    is_names = could_name(lower) or counts_up(lower) or not where_filled(lower)
     if is_names and any(span.top <= index < span.bottom and _text_at(rows, span) for span in spans):
         return True
     over, under = set(where_filled(upper)), set(where_filled(lower))
@@ -300,34 +308,6 @@ def _span_columns(span: Span, row: Cells) -> range:
     return range(span.left, min(span.right + 1, len(row)))
 
 
-def _is_data(row: Cells, below: Sequence[Cells]) -> bool:
-    """Say whether the first wide row is like those below it: something speaks for it, and nothing against."""
-    below = [one for one in below if where_filled(one)]
-    usual = usual_kinds(below, len(row))
-    kinds = {column: kind_of(row[column]) for column in where_filled(row) if not is_filler(row[column])}
-    if _counts_up(row) or any(usual[at] in TYPED and kind not in {usual[at], "year"} for at, kind in kinds.items()):
-        return False
-    if any(kind in TYPED and kind == usual[column] for column, kind in kinds.items()):
-        return not any(kind in TYPED and usual[column] == "text" for column, kind in kinds.items())
-    if any(begins_series(text_of(row[column]), column_of(below, column)) for column in kinds):
-        return True
-    if named_columns(row, below):
-        return False
-    years = [text_of(row[column]) for column, kind in kinds.items() if kind == "year"]
-    if len(years) > 1 and all(one < after for one, after in pairwise(years)):
-        return False
-    return has_usual_sorts(row, below, kinds) or len(recurring_columns(row, below)) >= max(2, len(kinds) / 3)
-
-
-def _counts_up(row: Cells) -> bool:
-    """Say whether a row names its columns 1, 2, 3… beside at least one text."""
-    numbers = [text_of(row[column]) for column in where_filled(row) if kind_of(row[column]) == "number"]
-    has_both = 2 <= len(numbers) < len(where_filled(row))
-    if not has_both or not all(number.isdecimal() and len(number) < 4 for number in numbers):
-        return False
-    return all(int(after) == int(before) + 1 for before, after in pairwise(numbers))
-
-
 # ---------------------------------------------------------------- what is said
 
 
@@ -353,6 +333,9 @@ def header_findings(rows: Sequence[Cells], layout: Layout, numbers: Sequence[int
         parts = [Example(at[index], row_text(rows[index])) for index in layout.header_rows]
         says_parts = _("The header has %(n)s rows; their names are joined with “ / ”.")
         found.append(note("header-of-several-rows", says_parts, count=len(parts), at=parts))
+    if len(layout.header_rows) == 1 and find_figures(rows[layout.header_rows[0]]):
+        says_figures = _("The header holds figures. If that row is data, write the names of the columns above it.")
+        found.append(warning("header-of-figures", says_figures, at=[Example(at[layout.header_rows[0]])]))
     if not layout.header_rows and layout.first_data < len(rows) and where_filled(rows[layout.first_data]):
         says_none = _(
             "The first row holds data like the rows below it: the file has no header, so the columns get numbers."
@@ -364,6 +347,8 @@ def header_findings(rows: Sequence[Cells], layout: Layout, numbers: Sequence[int
 def _holds_table(rows: Sequence[Cells]) -> bool:
     """Say whether rows that were taken for a title have names, and below them numbers, dates or rows of words."""
     wide = [row for row in rows if len(where_filled(row)) > 1 and not _is_label(row) and not is_comment(row)]
+    if any(could_name(row) and len(named_columns(row, [below])) > 2 for row, below in pairwise(wide)):
+        return True
     for index, row in enumerate(wide[:-2]):
         below = wide[index + 1 :]
         if max(where_filled(one)[-1] for one in below) > where_filled(row)[-1]:

@@ -5,6 +5,7 @@ from __future__ import annotations
 import re
 from collections import Counter
 from collections.abc import Iterable, Sequence
+from itertools import pairwise
 
 from tequio.tables.mexico.names import is_name
 from tequio.tables.patterns import compile_lazily
@@ -117,3 +118,37 @@ def _sort_of(text: str) -> str:
     if sum(map(str.isdecimal, text[:100])) > 2:
         return re.sub(r"\d", "9", re.sub(r"[^\W\d]+", "a", text[:100]))
     return "person" if len(text) < 60 and " " in text and is_name(text) else ""
+
+
+def is_data(row: Cells, below: Sequence[Cells]) -> bool:
+    """Say whether the first wide row is like those below it: something speaks for it, and nothing against."""
+    below = [one for one in below if where_filled(one)]
+    usual = usual_kinds(below, len(row))
+    kinds = {column: kind_of(row[column]) for column in where_filled(row) if not is_filler(row[column])}
+    if counts_up(row) or any(usual[at] in TYPED and kind not in {usual[at], "year"} for at, kind in kinds.items()):
+        return False
+    if any(kind in TYPED and kind == usual[column] for column, kind in kinds.items()):
+        return not any(kind in TYPED and usual[column] == "text" for column, kind in kinds.items())
+    if any(begins_series(text_of(row[column]), column_of(below, column)) for column in kinds):
+        return True
+    if named_columns(row, below):
+        return False
+    years = [text_of(row[column]) for column, kind in kinds.items() if kind == "year"]
+    if len(years) > 1 and all(one < after for one, after in pairwise(years)):
+        return False
+    return has_usual_sorts(row, below, kinds) or len(recurring_columns(row, below)) >= max(2, len(kinds) / 3)
+
+
+def counts_up(row: Cells) -> bool:
+    """Say whether a row names its columns 1, 2, 3… beside at least one text."""
+    numbers = [text_of(row[column]) for column in where_filled(row) if kind_of(row[column]) == "number"]
+    has_both = 2 <= len(numbers) < len(where_filled(row))
+    if not has_both or not all(number.isdecimal() and len(number) < 4 for number in numbers):
+        return False
+    return all(int(after) == int(before) + 1 for before, after in pairwise(numbers))
+
+
+def find_figures(row: Cells) -> list[int]:
+    """Return the columns in which a row has numbers, if they are several and do not count up."""
+    figures = [column for column in where_filled(row) if kind_of(row[column]) == "number"]
+    return figures if len(figures) > 1 and not counts_up(row) else []

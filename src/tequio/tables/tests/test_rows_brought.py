@@ -104,6 +104,7 @@ ASIDE = {
     "a label below a blank row": ("a,b¶x,1¶y,3¶,¶,Zona sur", {"footer-row": [5]}),
     "a source with a comma": ("a,b¶x,1¶y,3¶Fuente: INEGI, Censo, 2020", {"footer-row": [4]}),
     "an abbreviation above the source": ("a,b¶x,1¶y,3¶Ha: Hectárea.,¶Fuente: SIAP,", {"footer-row": [4, 5]}),
+    "a count of the rows": ("id,a¶" + "".join(f"{n}0,x¶" for n in range(1, 8)) + "¶7,estatales", {"totals-row": [10]}),
     "signatures": ("a,b,c,d¶x,1,2,3¶y,3,4,5¶Elaboró,,Autorizó,¶Enlace,,Titular,", {"footer-row": [4, 5]}),
     "a total with a dash": ("a,b,c¶x,1,2¶y,3,4¶Total,4,-", {"totals-row": [4]}),
     "headings over numbers": ("edad,n¶Hombres,¶0,5¶1,6¶Mujeres,¶0,7¶1,8", {"section-row": [2, 5]}),
@@ -304,6 +305,12 @@ def test_a_narrow_table_above_a_wide_one_is_no_title(file: Path) -> None:
 
     (said,) = [one for one in table.findings if one.is_loss]
     assert (said.code, [at.text for at in said.examples]) == ("table-above", ["m | a", "x | 1", "y | 2"])
+
+
+def test_a_summary_of_one_row_above_a_table_is_no_title(file: Path) -> None:
+    table = read(file, "esperadas,capturadas,avance¶5707,5667,99.3¶¶p,q,r,s,t,u¶z,1,2,3,4,5¶w,5,6,7,8,9")
+
+    assert [one.code for one in table.findings if one.is_loss] == ["table-above"]
 
 
 def test_a_sheet_sets_aside_what_a_text_does_and_its_merged_headings(tmp_path: Path) -> None:

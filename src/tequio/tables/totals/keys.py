@@ -57,7 +57,8 @@ def _select_totals(rows: str) -> str:
             SELECT parent, key, is_total, count(*) FILTER (is_top) AS size, sum(amount) FILTER (is_top) AS amount
             FROM keyed WHERE key IS NOT NULL GROUP BY ALL),
         parents AS (
-            SELECT parent, max(size) FILTER (key = 0) = nullif(max(size) FILTER (NOT is_total), 0) AS is_even,
+            SELECT parent, max(size) FILTER (key = 0) = nullif(max(size) FILTER (NOT is_total), 0)
+                AND sum(amount) FILTER (key = 0) <> 0 AS is_even,
                 sum(amount) FILTER (key = 0) = sum(amount) FILTER (key <> 0)
                 AND sum(amount) FILTER (is_total AND key <> 0) > 0 AS needs_all
             FROM places GROUP BY parent HAVING bool_or(NOT is_total))

@@ -74,6 +74,12 @@ def rows_of(text: str) -> list[list[str | None]]:
             ["clave", "nombre", "tipo"],
             id="names-of-a-program-above-a-title",
         ),
+        pytest.param(
+            "|||Total|Hombre|Mujer\n1985|Total|Total|27,472|13,757|169\n1985|Apizaco|1901|16|4|12\n1985|Apizaco|1902|6|2|4",
+            Layout((0,), 1, ()),
+            ["", "", "", "Total", "Hombre", "Mujer"],
+            id="a-total-below-the-names-of-figures",
+        ),
         pytest.param("", Layout((), 0, ()), [], id="nothing"),
         pytest.param("nombre\nAna\nLuis", Layout((0,), 1, ()), ["nombre"], id="one-column"),
         pytest.param("nombre|edad", Layout((0,), 1, ()), ["nombre", "edad"], id="a-header-only"),
@@ -122,6 +128,19 @@ def test_a_merged_name_in_the_last_row_of_a_header_names_all_its_columns() -> No
     spans = [Span(0, 1, 0, 4), Span(1, 1, 1, 2), Span(1, 3, 1, 4)]
 
     assert layout.names(rows, Layout((0, 1), 2, ()), spans)[1:] == ["Plazo / enero"] * 2 + ["Plazo / febrero"] * 2
+
+
+def test_a_title_that_is_merged_over_nearly_all_columns_is_no_group() -> None:
+    rows = [["NIVEL: PRIMARIA", *[None] * 11], [f"grado {one}" for one in "abcdefghijkl"], ["7"] * 12, ["9"] * 12]
+
+    assert layout.find_header(rows, [Span(0, 0, 0, 10)]) == Layout((1,), 2, (0,))
+
+
+@pytest.mark.parametrize(("header", "codes"), [("todos|27,472|169", ["header-of-figures"]), ("semana|1|2", [])])
+def test_figures_in_a_header_are_told(header: str, codes: list[str]) -> None:
+    rows = rows_of(f"{header}\n1901|16|4\n1902|6|2")
+
+    assert [one.code for one in layout.header_findings(rows, layout.find_header(rows))] == codes
 
 
 def test_a_row_of_texts_below_a_header_with_an_unnamed_column_stays_data() -> None:

@@ -32,6 +32,7 @@ TABLES = {
     "keys beside rates": "cve_ent,cve_mun,tasa¶>00,000,4.1¶>01,000,3.2¶01,001,2.5¶01,002,7¶01,999,1¶99,999,2",
     "an indicator of the state alone": "cve_mun,municipio,indicador,n¶>0,Estatal,Partos,9¶0,Estatal,Camas,740"
     "¶1,Abasolo,Partos,5¶2,Acámbaro,Partos,3",
+    "a place without key or figures": "cve_ent,cve_mun,mun,n¶07,001,Acala,41¶07,002,Arriaga,76¶07,000,Belisario,0",
     "whole keys that lost a zero": "cvegeo,tasa¶>0,4.1¶>1000,3.2¶1001,2.5¶1002,7¶>14000,5¶14001,6¶14039,4",
     "the census by locality": "ENTIDAD,MUN,LOC,NOM_LOC,POBTOT¶>31,000,0000,Total de la Entidad,65"
     "¶>31,000,9998,Localidades de una vivienda,3¶>31,001,0000,Total del Municipio,65¶31,001,0001,Abalá,62"
