@@ -100,7 +100,8 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     body.second = _find_joined(table, parts, body.without(top), body.second)
     body.second = _find_below_words(table, parts, body.without(top), body.second)
     top = body.without(top)
-    body.take("header-repeated", (row for row in suspects if _is_header(row[1], parts)))
+    repeated = _find_repeated(table, suspects, parts)
+    body.take("header-repeated", sorted(repeated.items()))
     body.take("comment-rows", _comments(body.without(suspects), top, len(header)))
     top = body.without(top)
     below = [cells for _number, cells in top[1:]]
@@ -117,10 +118,18 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     if lone and last:
         sure, likely = _sections(lone, body.without(top), last[-1][0], is_blank)
         body.take("section-row", (row for row in lone if row[0] in sure or row[0] in headings))
-        body.doubts["lone-rows"] = body.without(row for row in lone if row[0] in likely)
+        titles = {number - step for number in repeated for step in (1, 2)}  # of a page
+        body.doubts["lone-rows"] = body.without(row for row in lone if row[0] in likely or row[0] in titles)
     if len(header) > 1 and body.second == END and len(top := body.without(top)) > 3 and (last := body.without(last)):
         _take_grand(body, table, top, last)
     return body
+
+
+def _find_repeated(table: Table, suspects: Sequence[Row], parts: Sequence[set[str]]) -> dict[int, Sequence[str | None]]:
+    """Return the rows that say the header again, also a second one that begins with empty cells."""
+    found = {number: cells for number, cells in suspects if _is_header(cells, parts)}
+    after = (row for number in list(found) for row in table.between(number + 1, END, 1))
+    return found | dict(takewhile(lambda row: _is_header(row[1], parts), after))
 
 
 def _take_grand(body: Body, table: Table, top: Sequence[Row], last: Sequence[Row]) -> None:
@@ -165,7 +174,7 @@ def _parts_of(name: str) -> set[str]:
 
 def _is_header(row: Cells, parts: Sequence[set[str]]) -> bool:
     filled = where_filled(row)
-    is_enough = len(filled) > 1 and len(filled) * 2 >= sum(map(bool, parts))
+    is_enough = len(filled) > 3 or (len(filled) > 1 and len(filled) * 2 >= sum(map(bool, parts)))
     return is_enough and all(column < len(parts) and _fold(row[column]) in parts[column] for column in filled)
 
 

@@ -23,6 +23,7 @@ _ROWS = 1_000  # parsed to choose
 _LETTERS = 200_000
 _LEAST = 0.5
 _MOST = 0.9
+_SEVERAL = 4
 _UNUSUAL = "^~¬§¦"
 _JOINING = frozenset({"de", "del", "y", "o", "en", "of"})  # “Número de teléfono” is one name
 _PIECE = compile_lazily(r'"[^"]*"|\S+')
@@ -101,6 +102,9 @@ def find_unusual(sample: str) -> str:
     lines = [line for line in islice(io.StringIO(sample[:_LETTERS], newline=""), _ROWS) if line.strip()]
     if len(lines) < 3:
         return ""
+    for mark in DELIMITERS[1:]:  # a report: some tables among lines of text
+        if sum(line.strip().count(mark) >= _SEVERAL for line in lines) * _SEVERAL >= len(lines):
+            return mark.replace("\t", "Tab")
     for mark in _UNUSUAL:
         if (count := lines[0].count(mark)) and sum(line.count(mark) == count for line in lines) >= _MOST * len(lines):
             return mark

@@ -282,6 +282,8 @@ def _goes_on(rows: Sequence[Cells], top: int, index: int, spans: Sequence[Span])
     named = {column for row in rows[top : index + 1] for column in where_filled(row)}
     gaps = {column for column in under - over if column > min(over) or column not in named}
     heads = {column for column in over if column + 1 in gaps}
+    if len(under) > 1 and min(under) == max(named) + 1 and not recurring_columns(lower, below):
+        return any(column_of(below[:1], column) for column in named)  # it goes on where the row above ends
     if not gaps or not heads <= under or set(range(min(named | under), max(under))) - named - under:
         return False
     if (gaps | heads) & set(named_columns(lower, below)):

@@ -8,7 +8,7 @@ from tequio.tables.finding import Finding, Severity
 
 # The table has these just as its file does.
 _AS_WRITTEN = frozenset({"spaces-at-ends", "written-several-ways", "rows-repeated", "empty-column"})
-_TOLD = frozenset({"words-for-missing", "totals-set-aside", "unit-dropped"})
+_TOLD = frozenset({"words-for-missing", "totals-set-aside", "unit-dropped", "cover-sheet"})
 
 
 def select_doubts(findings: Iterable[Finding]) -> list[Finding]:

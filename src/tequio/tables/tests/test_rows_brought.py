@@ -307,6 +307,14 @@ def test_a_narrow_table_above_a_wide_one_is_no_title(file: Path) -> None:
     assert (said.code, [at.text for at in said.examples]) == ("table-above", ["m | a", "x | 1", "y | 2"])
 
 
+def test_a_header_that_goes_on_below_its_end_is_whole_on_every_page(file: Path) -> None:
+    page = "EN:,,,¶estado,conjunto,,¶,,2016,2015¶Colima,Las Palmas,si,¶,El Roble,si,si¶,Los Pinos,,si"
+    table = read(file, f"{page}¶{page}")
+
+    assert (list(table.columns), lost(table)) == (["estado", "conjunto", "2016", "2015"], {"header-repeated": [8, 9]})
+    assert [at.row for one in table.said("lone-rows") for at in one.examples] == [7]
+
+
 def test_a_summary_of_one_row_above_a_table_is_no_title(file: Path) -> None:
     table = read(file, "esperadas,capturadas,avance¶5707,5667,99.3¶¶p,q,r,s,t,u¶z,1,2,3,4,5¶w,5,6,7,8,9")
 

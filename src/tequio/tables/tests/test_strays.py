@@ -44,6 +44,20 @@ def test_codes_that_repeat_far_from_the_rest_are_told_once(tmp_path: Path) -> No
 
 
 @pytest.mark.slow
+def test_a_report_with_tables_among_its_lines_is_told(tmp_path: Path) -> None:
+    lines = [
+        "NORMALES",
+        "ESTACIÓN: 1001",
+        "ESTADO: COLIMA",
+        "MÁXIMA",
+        "MESES\t\tENE\tFEB\tMAR",
+        "AÑO\t23\t25\t27\t30\t32",
+    ]
+
+    assert tell(tmp_path, "\n".join(lines))["unusual-separator"].values == {"mark": "Tab"}
+
+
+@pytest.mark.slow
 def test_numbers_that_go_on_in_the_next_column_are_told(tmp_path: Path) -> None:
     found = tell(tmp_path, "obra,lugar,importe,\na,x,15,\nb,x,27,\nc,x,31,\nd,x,,48\ne,x,,52\nf,x,,66")["column-slides"]
 

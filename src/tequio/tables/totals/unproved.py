@@ -39,6 +39,7 @@ _OTHER = compile_lazily(
 _OPTIONAL = compile_lazily(
     r"apellido|rfc|curp|razon|nota|observ|coment|fecha|correo|tel|domicilio|referen|factura|liga$"
 )
+_OWN = compile_lazily(r"(?i)\s*total: *\$?[0-9][0-9,.]*\s*")  # a cell with its own figure names no row
 _OF_INDICATORS = compile_lazily(r"indicador|variable|metodo|formula|unidad de medida|definicion")
 
 Called = Mapping[Label, Mapping[int, str]]  # of each column, the rowids of some rows and their cells
@@ -69,7 +70,7 @@ def _read_name(text: str) -> str:
 def _is_called(text: str, is_of_whole: bool) -> bool:
     if _FORMULA.fullmatch(text):
         return True
-    if len(label := _read_name(text)) > _LONGEST or _OTHER.search(label):
+    if len(label := _read_name(text)) > _LONGEST or _OTHER.search(label) or _OWN.fullmatch(text):
         return False
     if is_of_whole and re.fullmatch(f"{words.COUNTRY}|nacional|{words.PLACE}", label):
         return label != words.PLACE

@@ -58,6 +58,8 @@ TABLES = {
     "a total's own parts": "c,n¶>Total,30700¶>  Estatal,14461¶>  Privada,16239¶> Gas,6403¶  Estatal,3632¶  Privada,2771"
     "¶> Diesel,19544¶  Estatal,9300¶  Privada,10244¶> Nafta,4753¶  Estatal,1529¶  Privada,3224",
     "rows without numbers": "m,a¶Subtotal,4¶Romita,¶Silao,",
+    "a figure with its word": "eje,tema,2024¶2.1,Becas,Alumnos: 48¶3.1,Útiles,Niñas: 90¶4.2,Casas,Total: 206"
+    "¶10.1,Raciones,Hogares: 7¶10.2,Talleres,Sedes: 3¶11.4,Convenios,Firmados: 2",
     "a firm": "empresa,monto¶Cable,10¶Fibra,20¶Total Play,30¶Radio,5",
     "postal codes": "cp,casos¶01000,5¶01010,9¶01020,3¶01030,8",
     "places that are unknown": "cve_ent,entidad,n¶00,No especificado,5¶01,Aguascalientes,9¶06,Colima,3¶99,Otro,1",
