@@ -127,7 +127,7 @@ def find_doubts(table: Loaded, guessing: Guessing, language: Language, columns: 
             found += asking.remark(name, Remark("digits-lost", SHORTENED))
     for name, beside in product(dated, besides):
         found += weekdays.find_changed(table, language, name, beside, list(besides[beside]))
-    found += _find_withheld(guessing.guesses)
+    found += [*_find_withheld(guessing.guesses), *strays.find_form(table, guessing.times.values())]
     found += [*strays.find_codes(table, language, columns), *strays.find_slides(table, language, columns)]
     return [*found, *_find_commas(guessing.guesses), *_find_currencies(columns, guessing.guesses)]
 

@@ -5,8 +5,9 @@ The profile tells where to look, so that a clean column costs no query.
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping, Sequence
-from itertools import pairwise
+from collections import Counter
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from itertools import filterfalse, pairwise
 
 from tequio.kit.tongue import gettext_noop as _
 from tequio.kit.tongue import ngettext
@@ -15,6 +16,8 @@ from tequio.tables.kinds.names import Name
 from tequio.tables.kinds.reading import Kind
 from tequio.tables.loading import Loaded
 from tequio.tables.profiling import Column
+from tequio.tables.reading.cells import kind_of
+from tequio.tables.reading.likeness import is_filler
 from tequio.tables.rules.language import Language
 
 _NUMERIC = (Kind.INTEGER, Kind.NUMBER)
@@ -28,6 +31,8 @@ _CODES = frozenset(
 _FAR = 3  # times the farthest of the other numbers on its side of zero
 _LEAST = 3  # cells that show what a column is like
 _USUAL, _NEARLY_ALL = 10, 0.9  # cells of a usual category, and the share of those in a column of categories
+_SHORT, _MIXED = 200, 0.1  # rows of a form, and the least share of words or of figures in a column of both
+_BREAKS = ("blank-rows", "section-row", "lone-rows")
 _ALWAYS = 0.99
 _PRICES = 10_000  # below it, nines are what things cost
 
@@ -83,6 +88,24 @@ def _count_codes(
     high = max(_FAR * most, _PRICES if Name.from_header(column.name).is_money else 0)
     codes = {code: (times, rowid) for code, times, rowid, *_ends in rows if code and not low <= code <= high}
     return codes if is_known or (others >= _LEAST and any(times > 1 for times, _rowid in codes.values())) else {}
+
+
+def find_form(table: Loaded, cells: Iterable[Mapping[str, int]]) -> Iterator[Finding]:
+    """Say that a short table with gaps, whose columns mix figures and words, may be a form or several tables."""
+    is_broken = any(one.code in _BREAKS for one in table.findings)
+    if is_broken and table.rows <= _SHORT and sum(map(_is_mixed, cells)) > 1:
+        says = _(
+            "This seems a form, or several tables below each other. It was read as one table, so the header may be "
+            "wrong and a column may mix different things. Put each table in a sheet of its own, below one header."
+        )
+        yield warning("not-one-table", says).as_loss()
+
+
+def _is_mixed(times: Mapping[str, int]) -> bool:
+    sorts = Counter[bool]()
+    for cell in filterfalse(is_filler, times):
+        sorts[kind_of(cell) == "text"] += times[cell]
+    return len(sorts) > 1 and min(sorts.values()) >= _MIXED * sorts.total()
 
 
 def find_slides(table: Loaded, language: Language, columns: Sequence[Column]) -> Iterator[Finding]:

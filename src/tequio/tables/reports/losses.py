@@ -8,11 +8,11 @@ from tequio.tables.finding import Finding, Severity
 
 # The table has these just as its file does.
 _AS_WRITTEN = frozenset({"spaces-at-ends", "written-several-ways", "rows-repeated", "empty-column"})
-_TOLD = frozenset({"words-for-missing", "totals-set-aside", "unit-dropped", "cover-sheet"})
+_TOLD = frozenset({"words-for-missing", "totals-set-aside", "unit-dropped", "cover-sheet", "other-sheets"})
 
 
 def select_doubts(findings: Iterable[Finding]) -> list[Finding]:
-    """Return the losses, the other errors and warnings about how it was read, and what was emptied or taken off."""
+    """Return the losses, the other errors and warnings about how it was read, and what was emptied or passed over."""
     return [
         one
         for one in findings

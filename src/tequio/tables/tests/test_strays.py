@@ -58,6 +58,14 @@ def test_a_report_with_tables_among_its_lines_is_told(tmp_path: Path) -> None:
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("between", "is_told"), [("\n,,", True), ("", False)])
+def test_a_form_that_was_read_as_one_table_is_told(tmp_path: Path, between: str, is_told: bool) -> None:
+    text = f"módulo,tipo,días\nNorte,fijo,22\nSur,móvil,19{between}\nRed,2019-02-04,caída\nLuz,2019-02-06,corte"
+
+    assert ("not-one-table" in tell(tmp_path, text)) == is_told
+
+
+@pytest.mark.slow
 def test_numbers_that_go_on_in_the_next_column_are_told(tmp_path: Path) -> None:
     found = tell(tmp_path, "obra,lugar,importe,\na,x,15,\nb,x,27,\nc,x,31,\nd,x,,48\ne,x,,52\nf,x,,66")["column-slides"]
 
