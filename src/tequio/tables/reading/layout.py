@@ -32,6 +32,7 @@ from tequio.tables.reading.comments import is_comment, is_remark, is_sentence, u
 from tequio.tables.reading.ending import TAIL, TOTAL, Tail, in_tens, tail, tail_findings, without_tail
 from tequio.tables.reading.likeness import (
     NEAR,
+    TYPED,
     column_of,
     could_name,
     counts_up,
@@ -335,15 +336,26 @@ def header_findings(rows: Sequence[Cells], layout: Layout, numbers: Sequence[int
         parts = [Example(at[index], row_text(rows[index])) for index in layout.header_rows]
         says_parts = _("The header has %(n)s rows; their names are joined with “ / ”.")
         found.append(note("header-of-several-rows", says_parts, count=len(parts), at=parts))
-    if len(layout.header_rows) == 1 and find_figures(rows[layout.header_rows[0]]):
-        says_figures = _("The header holds figures. If that row is data, write the names of the columns above it.")
-        found.append(warning("header-of-figures", says_figures, at=[Example(at[layout.header_rows[0]])]))
+    if len(layout.header_rows) == 1 and _is_doubtful(rows[layout.header_rows[0]], rows[layout.first_data :]):
+        says_doubt = _(
+            "The row that was taken for the header may be data, or a line of a form. Look at the names of the columns; "
+            "if they are wrong, put the right ones in the first row."
+        )
+        found.append(warning("header-in-doubt", says_doubt, at=[Example(at[layout.header_rows[0]])]))
     if not layout.header_rows and layout.first_data < len(rows) and where_filled(rows[layout.first_data]):
         says_none = _(
             "The first row holds data like the rows below it: the file has no header, so the columns get numbers."
         )
         found.append(warning("no-header", says_none, at=[Example(at[layout.first_data])]))
     return found
+
+
+def _is_doubtful(header: Cells, below: Sequence[Cells]) -> bool:
+    """Say whether a header has figures or a label with its answer, or the next wide row is called more like one."""
+    is_answered = any(text_of(one).endswith(":") and kind_of(after) in TYPED for one, after in pairwise(header))
+    first = next((row for row in below if len(where_filled(row)) > 1), [])
+    is_outdone = could_name(first) and sum(map(is_usual_name, first)) > 2 and not any(map(is_usual_name, header))
+    return bool(find_figures(header)) or is_answered or is_outdone
 
 
 def _holds_table(rows: Sequence[Cells]) -> bool:

@@ -71,7 +71,7 @@ def find_totals(
     found |= sure
     if summed and (proved := _balance_totals(table, found, summed)):
         return sorted(proved), []
-    doubted |= alike | unproved.doubt_blanks(table, found)
+    doubted |= alike | unproved.doubt_blanks(table, found) | unproved.doubt_last(table)
     if (summed or known) and last <= _ALIKE:
         doubted |= unproved.doubt_alike(_read_lines(table, "true"), found - outlined)
     if last <= _SHORT:
@@ -94,7 +94,7 @@ def _find_by_sums(table: Figures, known: set[int]) -> set[int]:
 def _balance_totals(table: Figures, found: set[int], summed: set[int]) -> set[int]:
     """Return the totals without which the rows add up to the greatest in several columns; nothing if they do not.
 
-    One of the `summed` that is just what the rows lack was a sum by chance, and is data.
+    One of the `summed` that is just what the rows lack is data, a sum by chance; so are all, if they are it together.
     """
     values = [f"coalesce({one.value}, 0)" for one in table.amounts if not one.is_rate]
     if len(values) < 2 or len(found) > _SHORT:
@@ -102,10 +102,14 @@ def _balance_totals(table: Figures, found: set[int], summed: set[int]) -> set[in
     asked = f"SELECT rowid, {', '.join(values)} FROM data WHERE rowid IN (SELECT {list_numbers(found)})"
     totals = {rowid: amounts for rowid, *amounts in table.ask(asked)}
     (added,) = table.ask(f"SELECT {', '.join(f'sum({one})' for one in values)} FROM data WHERE {select_rest(found)}")
-    lacking = [one - (other or 0) for one, other in zip(max(totals.values()), added, strict=True)]
-    spare = {rowid for rowid in summed if any(lacking) and totals[rowid] == lacking}
-    is_balanced = len(spare) == 1 or not any(lacking)
-    return found - spare if is_balanced and len(set(added)) > 1 else set()
+    grand = max(totals, key=lambda one: sum(totals[one]))
+    stated = [at for at, one in enumerate(totals[grand]) if one]
+    if len({added[at] for at in stated}) < 2:
+        return set()
+    for spare in (set(), *({one} for one in summed - {grand}), summed - {grand}):
+        if all(totals[grand][at] == (added[at] or 0) + sum(totals[one][at] for one in spare) for at in stated):
+            return found - spare
+    return set()
 
 
 def _probe_ends(table: Figures, found: Collection[int]) -> list[int]:

@@ -167,6 +167,16 @@ def doubt_blanks(table: Figures, found: Collection[int]) -> set[int]:
     return {one for (one,) in table.ask(f"SELECT id FROM {rows} AND ({' OR '.join(wheres)})")} if wheres else set()
 
 
+def doubt_last(table: Figures) -> set[int]:
+    """Return the only row without any name, if it is the last with figures: a total, though it may be wrong."""
+    if not table.labels or not all(one.has_gaps for one in table.labels):
+        return set()
+    nameless = " AND ".join(f"{one.cell} IS NULL" for one in table.labels)
+    figured = f"SELECT max(rowid) FROM data WHERE {table.amounts[0].value} IS NOT NULL"
+    rows = table.ask(f"SELECT rowid, rowid >= ({figured}) FROM data WHERE {nameless} LIMIT 2")
+    return {rowid for rowid, is_last in rows if is_last and len(rows) == 1 and rowid > 2}
+
+
 def find_exceeded(table: Figures, called: Called, found: Collection[int]) -> set[int]:
     """Return the one grand total, if the rows that count as data add up to clearly more: totals remain among them."""
     named = ((rowid, text) for cells in called.values() for rowid, text in cells.items() if rowid in found)

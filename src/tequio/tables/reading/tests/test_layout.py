@@ -136,8 +136,16 @@ def test_a_title_that_is_merged_over_nearly_all_columns_is_no_group() -> None:
     assert layout.find_header(rows, [Span(0, 0, 0, 10)]) == Layout((1,), 2, (0,))
 
 
-@pytest.mark.parametrize(("header", "codes"), [("todos|27,472|169", ["header-of-figures"]), ("semana|1|2", [])])
-def test_figures_in_a_header_are_told(header: str, codes: list[str]) -> None:
+@pytest.mark.parametrize(
+    ("header", "codes"),
+    [
+        ("todos|27,472|169", ["header-in-doubt"]),
+        ("PMU|Aprobado:|01/01/2025", ["header-in-doubt"]),
+        ("Hogar|Oficina|Mixto\nActividad|Avance|Meta", ["header-in-doubt"]),
+        ("semana|1|2", []),
+    ],
+)
+def test_a_header_that_may_be_none_is_told(header: str, codes: list[str]) -> None:
     rows = rows_of(f"{header}\n1901|16|4\n1902|6|2")
 
     assert [one.code for one in layout.header_findings(rows, layout.find_header(rows))] == codes

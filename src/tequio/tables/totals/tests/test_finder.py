@@ -100,6 +100,18 @@ def compare(base: duckdb.DuckDBPyConnection, text: str, *, of_doubts: bool = Fal
     return [lines[at] for at in sorted(found - totals)], [lines[at] for at in sorted(totals - found)]
 
 
+def test_small_counts_that_add_up_by_chance_are_data_where_the_total_needs_them(
+    base: duckdb.DuckDBPyConnection,
+) -> None:
+    chance = Random(6)
+    rows = [[chance.choice([0, 0, 0, 1, 1, 2, 4, 9, 17]) for _column in range(3)] for _row in range(400)]
+    places = ["Colima", *["URES"] * 9]
+    lines = [f"{chance.choice(places)},{a},{b},{c},{n // 9 % 12 + 1}" for n, (a, b, c) in enumerate(rows)]
+    total = ",".join(str(sum(column)) for column in zip(*rows, strict=True))
+
+    assert compare(base, "¶".join(["lugar,a,b,c,month", *lines, f">TOTAL A LA FECHA,{total},"])) == ([], [])
+
+
 @pytest.mark.parametrize("case", TABLES)
 def test_totals_are_found_and_nothing_else(base: duckdb.DuckDBPyConnection, case: str) -> None:
     assert compare(base, TABLES[case]) == ([], [])
@@ -118,6 +130,7 @@ def test_totals_are_found_and_nothing_else(base: duckdb.DuckDBPyConnection, case
         "a,b,c,d,e,f,g,h,i,n¶" + "x,x,x,x,x,x,x,x,x,31¶" * 5 + ">,,,,,,,,,190",
         "c,a,b,d¶>x,43.231,41.906,43.912¶y,35.992,34.883,36.396¶z,7.239,7.023,7.516¶u,25.255,26.435,23.703"
         "¶v,7.552,7.978,8.862¶w,68.486,68.341,67.614¶s,19.993,20.159,23.008¶t,18.46,18.998,19.25",
+        "junta,ene,feb¶Juárez,264,271¶Parral,38,41¶Camargo,65,60¶Meoqui,248,256¶>,,468",
         TABLES["a total loss"],
         TABLES["a scope"],
         TABLES["a municipality called Suma"],
