@@ -198,7 +198,7 @@ class _Asking:
     def remark(self, column: str, remark: Remark) -> Iterator[Finding]:
         """Say a remark; nothing, if it is of cells and there are none."""
         code, said = remark.code, remark.said
-        if code == "numbers-among-text" and Name.from_header(column).is_amount:  # it has no sum
+        if code in ("numbers-among-text", "codes-kept") and Name.from_header(column).is_amount:  # it has no sum
             yield warning(code, _NOTES[code], column=column)
         elif code in _NOTES:
             yield note(code, _NOTES[code], column=column)

@@ -66,6 +66,11 @@ def test_a_form_that_was_read_as_one_table_is_told(tmp_path: Path, between: str,
 
 
 @pytest.mark.slow
+def test_prices_that_stay_text_for_a_leading_zero_are_warned_of(tmp_path: Path) -> None:
+    assert "codes-kept" in tell(tmp_path, "producto,precio\nsal,08.70\narroz,22.50\nfrijol,39.90")
+
+
+@pytest.mark.slow
 def test_numbers_that_go_on_in_the_next_column_are_told(tmp_path: Path) -> None:
     found = tell(tmp_path, "obra,lugar,importe,\na,x,15,\nb,x,27,\nc,x,31,\nd,x,,48\ne,x,,52\nf,x,,66")["column-slides"]
 
