@@ -125,7 +125,7 @@ def judge(table: Table, header: Sequence[str], blank: Sequence[int], headings: C
     return body
 
 
-def _find_repeated(table: Table, suspects: Sequence[Row], parts: Sequence[set[str]]) -> dict[int, Sequence[str | None]]:
+def _find_repeated(table: Table, suspects: Sequence[Row], parts: Sequence[set[str]]) -> dict[int, list[str | None]]:
     """Return the rows that say the header again, also a second one that begins with empty cells."""
     found = {number: cells for number, cells in suspects if _is_header(cells, parts)}
     after = (row for number in list(found) for row in table.between(number + 1, END, 1))
