@@ -168,13 +168,14 @@ def doubt_blanks(table: Figures, found: Collection[int]) -> set[int]:
 
 
 def doubt_last(table: Figures) -> set[int]:
-    """Return the only row without any name, if it is the last with figures: a total, though it may be wrong."""
+    """Return the only row without any name, if it is the last with figures and none is small: a total, maybe wrong."""
     if not table.labels or not all(one.has_gaps for one in table.labels):
         return set()
     nameless = " AND ".join(f"{one.cell} IS NULL" for one in table.labels)
     figured = f"SELECT max(rowid) FROM data WHERE {table.amounts[0].value} IS NOT NULL"
-    rows = table.ask(f"SELECT rowid, rowid >= ({figured}) FROM data WHERE {nameless} LIMIT 2")
-    return {rowid for rowid, is_last in rows if is_last and len(rows) == 1 and rowid > 2}
+    small = " OR ".join(f"{one.value} < (SELECT max({one.value}) FROM data)" for one in table.amounts)
+    rows = table.ask(f"SELECT rowid, rowid >= ({figured}), {small} FROM data WHERE {nameless} LIMIT 2")
+    return {rowid for rowid, is_last, is_small in rows if is_last and not is_small and len(rows) == 1 and rowid > 2}
 
 
 def find_exceeded(table: Figures, called: Called, found: Collection[int]) -> set[int]:
